@@ -19,9 +19,8 @@ impl Figure {
         services: LoaderServices,
         find_links: Function,
         page_url: Option<String>,
-        listings: Option<String>,
     ) -> Result<Self, JsValue> {
-        MountedFigure::new(host, container, text, services, find_links, page_url, listings).map(Self)
+        MountedFigure::new(host, container, text, services, find_links, page_url).map(Self)
     }
 
     pub fn run(&self) -> Run {

@@ -8,7 +8,7 @@ use anyhow::Result;
 use fs_err as fs;
 
 use crate::files::{copy_dir, copy_file, list_files};
-use crate::{Sources, convert_sections, course, listings};
+use crate::{Sources, convert_sections, course};
 
 /// The folders of `www` whose files are copied to the site's root, so that their published URLs keep working.
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
@@ -43,7 +43,6 @@ pub(crate) fn write(sources: &Sources, site_dir: &Path) -> Result<()> {
     for dir in FLATTENED_DIRS {
         copy_dir(&www.join(dir), site_dir)?;
     }
-    copy_file(&sources.core.join(listings::PATH), &site_dir.join("listings.txt"))?;
 
     course::write(sources, site_dir)?;
     write_styles(&www.join("styles"), site_dir)?;

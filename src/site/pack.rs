@@ -73,7 +73,7 @@ fn packs_of(name: &str) -> &'static [Pack] {
     }
 
     let is_figure_module = is_module(name) && name.contains("figure");
-    if is_figure_module || matches!(name, "monscope-figure-app_bg.wasm" | "figure.sheet.txt" | "listings.txt") {
+    if is_figure_module || matches!(name, "monscope-figure-app_bg.wasm" | "figure.sheet.txt") {
         return &[Pack::Figure];
     }
 

@@ -65,7 +65,7 @@ fn is_stamped_script(name: &str) -> bool {
 }
 
 fn is_stamped_text(name: &str) -> bool {
-    name.ends_with(".sheet.txt") || name.starts_with("words.") || name == "listings.txt"
+    name.ends_with(".sheet.txt") || name.starts_with("words.")
 }
 
 fn build_id(site_dir: &Path, scripts: &[&str], texts: &[&str]) -> Result<String> {

@@ -1,6 +1,5 @@
 // <mon-figure view="code">, which shows one monitor's decisions as pseudocode.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
@@ -34,7 +33,7 @@ for (const width of [1366, 360]) {
   test(`loading and stepping move nothing, and the figure is accessible and prints (${width} px)`, () =>
     withPage({ viewport: { width, height: 1000 }, hasTouch: width < 400 }, async (page) => {
       await page.page.addInitScript({ path: AXE });
-      const request = new Promise((resolve) => void page.page.route("**/listings.txt", resolve));
+      const request = new Promise((resolve) => void page.page.route("**/monscope-figure-app_bg.wasm*", resolve));
       await open(page, figureWith('view="code" mon="b" function="defer" from="350ms" to="520ms" actions="kill a"'));
       const [route, host] = [await request, page.page.locator("mon-figure")];
       const reserved = await host.boundingBox();
@@ -72,7 +71,7 @@ test("the listing of a fenced block follows steps, Play, the scrubber and action
     await open(page, `<a href="#f" data-do="kill a" data-play="victory">Fail over</a>
       <pre><code class="language-mon-figure">${options}\n${SCENARIO}</code></pre>`);
     await page.ready();
-    const victory = listing(page, "Elector::victory");
+    const victory = listing(page, "Elector::victory").locator(".reached").first();
     await page.page.getByRole("link", { name: "Fail over" }).click();
     await page.expectVisible(victory);
     await button(page, "Previous decision").click();
@@ -87,28 +86,15 @@ test("the listing of a fenced block follows steps, Play, the scrubber and action
     page.assertNoComplaints();
   }));
 
-test("only a code figure downloads the listings, and it reports what prevents it from starting", () =>
+test("a code figure reports what prevents it from starting", () =>
   withPage({}, async (page) => {
-    const hasListings = (name) =>
-      readFileSync(new URL(`../../dist/${name}_bg.wasm`, import.meta.url)).includes("== both Monitor::bootstrap");
-    assert.deepEqual(["monscope-page", "monscope-figure-app"].map(hasListings), [true, false]);
-    const requests = page.watchRequests();
-    await open(page, figureWith(""));
+    await open(page, figureWith('view="code"'));
     await page.ready();
-    assert.ok(!requests.some((name) => name.endsWith("listings.txt")));
 
     const expectError = async (name, value, hasText) => {
       await page.page.locator("mon-figure").evaluate((host, pair) => host.setAttribute(...pair), [name, value]);
       await page.page.getByRole("alert").filter({ hasText }).waitFor();
     };
-    for (const [respond, message] of [
-      [(route) => route.abort(), "Failed to fetch"],
-      [(route) => route.fulfill({ status: 404 }), "404"],
-      [(route) => route.fulfill({ body: "<!doctype html>" }), "the file contains no pseudocode"],
-    ]) {
-      await page.page.route("**/listings.txt", respond, { times: 1 });
-      await expectError("view", "code", `listings.txt: ${message}`);
-    }
     await expectError("function", "deferr", "did you mean `defer`?");
     await expectError("mon", "z", "mon: `z` is not a monitor");
   }));
@@ -150,5 +136,80 @@ test("an untouched figure prints its step, and a figure that the reader has move
     await page.page.getByRole("slider").press("End");
     const moved = await print();
     assert.match(moved, /^16\.000\ss.*mon\.a is leading/s);
-    assert.doesNotMatch(moved, /mon\.b is leading|Elector::victory/);
+    assert.match(moved, /Waiting for mon\.b.*Elector::victory/s);
+    assert.doesNotMatch(moved, /mon\.b is leading|mon\.b won/);
+  }));
+
+const WALK = `<p><a href="#f" data-do="kill a" data-play="defer on c">mon.c defers</a>, and
+  <a href="#f" data-play="victory on b">mon.b declares victory</a>.</p>`;
+
+/** @param {Page} page */
+const selectedName = (page) => page.page.locator(".mon.selected [aria-label]").getAttribute("aria-label");
+/** @param {Page} page */
+const shownFunctions = (page) =>
+  page.page.getByRole("group", { name: "Code" }).getByRole("list").evaluateAll((all) => all.map((it) => it.ariaLabel));
+
+test("a link shows its function, then its call and its monitor, in any order", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await open(page, WALK + figureWith('steps view="code" from="10s"'));
+    await page.ready();
+    await page.expectVisible(page.page.getByText("Waiting for mon.c to call this function."));
+    assert.deepEqual(await shownFunctions(page), ["Elector::defer(who)"]);
+
+    for (const [name, signature, mon, at] of [
+      ["mon.b declares victory", "Elector::victory", "mon.b", 24_900],
+      ["mon.c defers", "Elector::defer(who)", "mon.c", 20_000],
+      ["mon.b declares victory", "Elector::victory", "mon.b", 24_900],
+    ]) {
+      await page.page.getByRole("link", { name }).click();
+      await page.expectVisible(page.page.getByText(`Waiting for ${mon}`));
+      assert.deepEqual(await shownFunctions(page), [signature]);
+      await page.expectVisible(listing(page, signature).locator(".reached").first());
+      assert.deepEqual([await shownFunctions(page), Math.round(await timeOf(page))], [[signature], at]);
+      assert.ok((await selectedName(page)).startsWith(mon));
+    }
+    page.assertNoComplaints();
+  }));
+
+test("a figure with `function` never shows another function while it plays", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const figure = figureWith('steps view="code" from="10s" mon="b" function="victory"');
+    await open(page, `<a href="#f" data-do="kill a">Fail over</a>${figure}`);
+    await page.ready();
+    await page.page.getByRole("link", { name: "Fail over" }).click();
+    for (let second = 0; second < 20; second++) {
+      assert.deepEqual(await shownFunctions(page), ["Elector::victory"]);
+      await page.advance(1_000, 100);
+    }
+    await page.expectVisible(listing(page, "Elector::victory").locator(".reached").first());
+  }));
+
+test("in the cluster view, a link to a call highlights its monitor", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await open(page, WALK + figureWith('steps from="10s"'));
+    await page.ready();
+    await page.page.getByRole("link", { name: "mon.c defers" }).click();
+    await page.advance(20_000, 100);
+    assert.equal(Math.round(await timeOf(page)), 20_000);
+    assert.match(await selectedName(page), /^mon\.c/);
+    page.assertNoComplaints();
+  }));
+
+test("on a phone, the link and the code fit on one screen, and the variables are folded", () =>
+  withPage({ clock: "manual", viewport: { width: 360, height: 640 }, hasTouch: true }, async (page) => {
+    await open(page, WALK + figureWith('steps view="code" from="10s"'));
+    await page.ready();
+    const link = page.page.getByRole("link", { name: "mon.c defers" });
+    await link.tap();
+    await page.expectVisible(listing(page, "Elector::defer").locator(".reached").first());
+    const [linkBox, figureBox, codeBox] = await Promise.all(
+      [link, page.page.locator("mon-figure"), listing(page, "Elector::defer")].map((it) => it.boundingBox()),
+    );
+    const bottomOf = ({ y, height }) => y + height;
+    assert.ok(linkBox.y >= 0 && bottomOf(codeBox) <= bottomOf(figureBox) && bottomOf(figureBox) <= 640);
+
+    const variable = page.page.getByRole("term").filter({ hasText: "leader_acked" });
+    assert.equal(await variable.count(), 0);
+    await button(page, "Variables").tap();
+    await page.expectVisible(variable);
   }));

@@ -36,3 +36,24 @@ test("the sequence view highlights a link's monitor, and follows actions and a r
     await page.expectVisible(currentRow("quorum a b c d e"));
     page.assertNoComplaints();
   }));
+
+test("a link that plays the probes or the recovery opens that row", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const links = `<a href="#f" data-do="kill a" data-play="probe">Probe</a>
+      <a href="#f" data-play="defer on c">Defer</a> <a href="#f" data-play="recover">Recover</a>`;
+    const article = body.replace(/<p>.*<\/p>/, links).replace('id="f"', 'id="f" steps');
+    await page.page.route("**/figure.html", (route) => route.fulfill({ contentType: "text/html", body: article }));
+    await page.page.goto(`${page.origin}/figure.html`);
+    await page.ready();
+    const figure = page.page.getByRole("figure");
+    const openRows = figure.getByRole("button", { expanded: true });
+
+    for (const [name, expected] of [["Probe", /probe/i], ["Defer", /^$/], ["Recover", /collect/]]) {
+      await page.page.getByRole("link", { name }).click();
+      await page.advance(20_000, 100);
+      const labels = await openRows.evaluateAll((rows) => rows.map((row) => row.ariaLabel));
+      assert.match(labels.join(), expected);
+      assert.equal(await figure.locator(".sequence-highlight").count() > 0, name === "Defer");
+    }
+    page.assertNoComplaints();
+  }));

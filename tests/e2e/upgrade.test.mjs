@@ -90,7 +90,6 @@ const CASES = [
   ["/figure.html", /\.js|\.txt/],
   ["/figure.html", /painter/],
   ["/figure.html", /sheet/],
-  ["/figure.html", /listings/],
   ["/chinese.html", /words/, "monscope 已更新。请重新加载页面以使用新版本。"],
   ["/scope.html", /monscope-element/],
   ["/scope.html", /monscope-page/],

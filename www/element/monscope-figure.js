@@ -1,11 +1,10 @@
 // <mon-figure>: an election as a figure in an article, controlled by links in the text. See docs/embedding.md.
 import { Base, HOST_STYLE, Lifecycle, loadWasm, once, paintsSlowly, sheetsOf, styleLoader } from "./loader.js";
-import { catalogOf, fetchText, figureText, textOf } from "./telling.js";
+import { catalogOf, figureText, textOf } from "./telling.js";
 
 // Bundlers find and copy only the files that are named in this form.
 const WASM = new URL("monscope-figure-app_bg.wasm", import.meta.url);
 const SHEET = new URL("figure.sheet.txt", import.meta.url);
-const LISTINGS = new URL("listings.txt", import.meta.url);
 
 /** A change to one of these restarts the figure. The style sheet handles `theme`. */
 const ATTRIBUTES = "scenario src from to loop autoplay steps view mon function seed actions page".split(" ");
@@ -26,10 +25,10 @@ const room = sheetsOf(`
   @container (max-width: 559px) {
     :host([actions]:not([view=sequence])) > ::before, :host([actions]) .scheme { --default-height: 470px; }
   }
-  :host([view=code]) > * { --default-height: 620px; }
+  :host([view=code]) > * { --default-height: clamp(490px, 100vh - 150px, 620px); }
   @container (max-width: 659px) {
-    :host([view=code]) > ::before { --default-height: 880px; }
-    :host([view=code][actions]) > ::before { --default-height: 930px; }
+    :host([view=code]) > ::before { --default-height: clamp(490px, 100vh - 150px, 880px); }
+    :host([view=code][actions]) > ::before { --default-height: clamp(540px, 100vh - 100px, 930px); }
   }
   :host > :is(slot, .page) { display: flex; position: relative; height: 100%; container-type: inline-size; }
   :is(slot, .page)::before { content: ""; height: var(--monscope-height, var(--default-height)); }
@@ -87,16 +86,6 @@ const loadApp = once(async () => {
   const isBundled = !SHEET.pathname.endsWith("/figure.sheet.txt");
   const defaultPage = hasPage && !isBundled ? new URL("index.html", SHEET).href : "";
   return { Figure, kit: { catalog: catalogOf, painter }, defaultPage };
-});
-
-const loadListings = once(async () => {
-  const text = await fetchText(LISTINGS).catch((error) => {
-    // The browser's message for a network error does not name the file.
-    throw error instanceof TypeError ? new Error(`${LISTINGS}: ${error.message}`) : error;
-  });
-  // Some servers respond with their home page if a file is missing.
-  if (!text.includes("\n== ")) throw new Error(`${LISTINGS}: the file contains no pseudocode`);
-  return text;
 });
 
 /** A figure reads its links when it mounts, and an `async` script can run before they are parsed. */
@@ -304,11 +293,10 @@ class MonFigure extends Base {
   /** @param {import("./loader.js").Session} session */
   async #start(session) {
     this.#source = this.#readSource();
-    const [text, { Figure, kit, defaultPage }, applyStyle, listings] = await Promise.all([
+    const [text, { Figure, kit, defaultPage }, applyStyle] = await Promise.all([
       this.hasAttribute("src") ? textOf(this) : figureText(this),
       loadApp(),
       loadStyle(),
-      this.getAttribute("view") === "code" ? loadListings() : undefined,
       this.#lifecycle.prepare(),
       whenParsed(),
     ]);
@@ -317,7 +305,7 @@ class MonFigure extends Base {
     const container = Object.assign(document.createElement("div"), { className: "page" });
     applyStyle(this);
     this.shadowRoot.replaceChildren(container);
-    this.#lifecycle.mount(() => new Figure(this, container, text, kit, () => this.#findLinks(), page, listings));
+    this.#lifecycle.mount(() => new Figure(this, container, text, kit, () => this.#findLinks(), page));
     for (const link of this.#takeQueue()) session.app.follow(link);
     session.app.highlight(this.#highlighted);
   }

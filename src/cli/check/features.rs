@@ -8,19 +8,17 @@ pub(super) enum Feature {
     FigureBlocks,
     ScopeBlocks,
     Figure,
-    CodeView,
     Scope,
 }
 
 impl Feature {
     pub(crate) const SCRIPTS: [&str; 4] =
         ["monscope-figure.js", "monscope-element.js", "monscope-blocks.js", "figure-blocks.js"];
-    const ALL: [Self; 5] = [Self::FigureBlocks, Self::ScopeBlocks, Self::Figure, Self::CodeView, Self::Scope];
+    const ALL: [Self; 4] = [Self::FigureBlocks, Self::ScopeBlocks, Self::Figure, Self::Scope];
 
     pub(crate) fn needed_by(figure: &Figure) -> impl Iterator<Item = Self> {
         Self::ALL.into_iter().filter(|feature| feature.tag() == figure.tag).filter(|feature| match feature {
             Self::FigureBlocks | Self::ScopeBlocks => figure.is_block(),
-            Self::CodeView => figure.attribute("view") == Some("code"),
             Self::Figure | Self::Scope => true,
         })
     }
@@ -28,8 +26,8 @@ impl Feature {
     /// The features that a URL or package name suggests, for a script that cannot be read.
     pub(crate) fn suggested_by(href: &str) -> &'static [Self] {
         match file_name(href) {
-            "monscope-figure.js" => &[Self::Figure, Self::CodeView],
-            "figure-blocks.js" => &[Self::FigureBlocks, Self::Figure, Self::CodeView],
+            "monscope-figure.js" => &[Self::Figure],
+            "figure-blocks.js" => &[Self::FigureBlocks, Self::Figure],
             "monscope-element.js" => &[Self::Scope],
             _ if ["monscope", "mon-figure", "mon-scope"].iter().any(|word| href.contains(word)) => &Self::ALL,
             _ => &[],
@@ -88,7 +86,6 @@ impl Feature {
                 "cluster.js",
                 "apart.js",
             ],
-            Self::CodeView => &["listings.txt"],
             Self::FigureBlocks | Self::ScopeBlocks => &[],
         }
     }
@@ -96,7 +93,7 @@ impl Feature {
     /// What a script does to provide the feature, and which script does it.
     pub(crate) const fn description(self) -> (&'static str, &'static str) {
         match self {
-            Self::Figure | Self::CodeView => ("define <mon-figure>", "load `monscope-figure.js`"),
+            Self::Figure => ("define <mon-figure>", "load `monscope-figure.js`"),
             Self::FigureBlocks => ("convert `mon-figure` blocks", "load `monscope-blocks.js`"),
             Self::Scope => {
                 ("define <mon-scope>", "load `monscope-element.js`, from `monscope embed` without `--figures`")

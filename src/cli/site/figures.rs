@@ -12,12 +12,11 @@ type File = (&'static str, Cow<'static, [u8]>);
 
 /// The files that `<mon-figure>` needs, plus the notices, which include monscope's own license. `site.js` is not
 /// listed, because it is generated.
-const ELEMENT_FILES: [&str; 14] = [
+const ELEMENT_FILES: [&str; 13] = [
     "THIRD-PARTY-NOTICES.txt",
     "cluster.js",
     "failure.js",
     "figure.sheet.txt",
-    "listings.txt",
     "loader.js",
     "monscope-figure-app.js",
     "monscope-figure-app_bg.wasm",

@@ -1,11 +1,14 @@
 //! Checks a figure and its links without a browser, as a reader who follows the links in order would see them.
 
+use std::rc::Rc;
+
+use super::calls::CallTarget;
 use super::claim::{Claim, seconds};
 use super::clip::Clip;
-use super::code::CodeSpec;
-use super::cue::{play, starting_player};
+use super::cue::Position as RunPosition;
 use super::links::LinkAttributes;
 use super::mistakes::{check_controls, check_script};
+use super::planner::{Plan, Planner};
 use super::spec::{FigureSpec, attribute_error, without_secrets};
 use super::subject::{Subject, link_ends};
 use crate::input::source_errors::{source_errors, syntax_tree};
@@ -19,7 +22,6 @@ use crate::scenario::mistakes::{
 use crate::scenario::syntax::{DocError, Node, Position, Value};
 use crate::scenario::{Expect, Scenario, When};
 use crate::text::{Lang, LocalizedText, Phrase};
-use crate::view::code::Listings;
 
 /// The number of simulation steps after which the remaining `expect` lines are reported as unchecked.
 const MAX_STEPS: usize = 2_000_000;
@@ -88,21 +90,24 @@ pub fn check_figure(
     report.findings = check_scenario(text, &spec.scenario);
     let buttons = get_attribute("actions").map(without_secrets).unwrap_or_default();
     check_controls(&spec, &buttons, links, &mut report.findings);
-    let mut player = spec.new_player();
-    report.findings.extend(check_code(&spec, get_attribute, links, &player));
-    report.findings.extend(check_notes(&spec, links, &player));
+    let mut planner = Planner::new(&spec, links);
+    let mut position = planner.opening(&spec);
+    report.findings.extend(check_code(&spec, get_attribute, links, &position.player));
+    report.findings.extend(check_notes(&spec, links, &position.player));
 
-    // Without `steps`, a link plays the reader's run, in which a button may have caused the phase.
+    // Without `steps`, a link plays the reader's run, in which a button may have caused the phase or the call.
     let follows_buttons = !spec.has_steps && !spec.actions.is_empty();
-    for index in 0..links.len() {
+    let lacks_target = |error: &DocError| {
+        error.message.contains(Phrase::FigureNoPhase) || error.message.contains(Phrase::FigureNoNextCall)
+    };
+    for (index, link) in links.iter().enumerate() {
         // A claim is tested only if its link plays.
-        let may_lack_phase = follows_buttons && links[index].expect.is_none();
+        let may_lack_target = follows_buttons && link.expect.is_none();
         let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
-        match check_link(&spec, &links[index], &links[..index], &mut player, lang, &mut add_finding) {
+        let mut plan = |current: &Rc<RunPosition>| planner.plan(&spec, index, &|| current.clone());
+        match check_link(&spec, link, &mut plan, &mut position, lang, &mut add_finding) {
             Ok(caption) => report.captions[index] = caption,
-            Err(error) if may_lack_phase && error.message.contains(Phrase::FigureNoPhase) => {
-                add_finding(FindingKind::ProbableMistake, error);
-            }
+            Err(error) if may_lack_target && lacks_target(&error) => add_finding(FindingKind::ProbableMistake, error),
             Err(error) => add_finding(FindingKind::Invalid, error),
         }
     }
@@ -122,21 +127,17 @@ fn check_code(
         return Some(Finding::about_figure(FindingKind::ProbableMistake, error));
     };
 
-    if let Err(error) = code.check_function(Listings::embedded(), spec.scenario.edition) {
-        return Some(Finding::about_figure(FindingKind::Invalid, error));
-    }
-    if code.function.is_some() { check_call_is_shown(spec, code, links, player) } else { None }
+    check_call_is_shown(spec, code.target()?, links, player)
 }
 
 /// Checks that the reader gets to see a call of the figure's function. `start` is at the figure's start.
 fn check_call_is_shown(
     spec: &FigureSpec,
-    code: &CodeSpec,
+    target: CallTarget,
     links: &[LinkAttributes],
     start: &Player,
 ) -> Option<Finding> {
-    let listings = Listings::embedded();
-    let has_call = |end: Player| code.is_called_since(listings, start, &end);
+    let has_call = |end: Player| target.is_called_since(start, &end);
     let mut ends = link_ends(spec, links).map(|(_, end)| end.player).peekable();
 
     if spec.has_steps && ends.peek().is_some() {
@@ -148,8 +149,8 @@ fn check_call_is_shown(
     }
 
     let mut clip_end = start.clone();
-    clip_end.seek(Clip::new(spec, start).end());
-    let opens_on_call = code.latest_call(listings, start).is_some();
+    clip_end.seek(Clip::new(spec, start, &Phases::new(start)).end());
+    let opens_on_call = target.find_latest(start, 0).is_some();
     if opens_on_call || ends.any(has_call) || has_call(clip_end) {
         return None;
     }
@@ -172,7 +173,7 @@ fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> O
     if hidden_times.is_empty() {
         return None;
     }
-    for (link_start, Subject { player, clip }) in link_ends(spec, links) {
+    for (link_start, Subject { player, clip, .. }) in link_ends(spec, links) {
         let note_times = clip.note_times(&player);
         let is_shown = |at: &Time| note_times.contains(at) && (link_start..=player.now()).contains(at);
         hidden_times.retain(|at| !is_shown(at));
@@ -183,12 +184,12 @@ fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> O
     Some(Finding::warning(Position::NOWHERE, phrase.with("time", seconds(first_hidden_at.since(Time::ZERO)))))
 }
 
-/// Follows a link, and returns its final caption.
+/// Follows a link from `position`, and returns its final caption. `plan` plans the link from a position.
 fn check_link(
     spec: &FigureSpec,
     attributes: &LinkAttributes,
-    earlier_links: &[LinkAttributes],
-    player: &mut Player,
+    plan: &mut dyn FnMut(&Rc<RunPosition>) -> Result<Plan, DocError>,
+    position: &mut Rc<RunPosition>,
     lang: Lang,
     add_finding: &mut dyn FnMut(FindingKind, DocError),
 ) -> Result<Option<String>, DocError> {
@@ -209,25 +210,29 @@ fn check_link(
         }
     }
 
-    // The player is already where the previous step stopped.
-    let continues = spec.has_steps && !link.resets;
-    if !continues && let Some(replacement) = starting_player(spec, &link, earlier_links, player) {
-        *player = replacement;
-    }
-    if link.actions.first().is_some_and(|action| player.world().is_redundant(action)) {
+    let Plan { start, cue, end } = plan(position)?;
+    let start_world = start.as_ref().unwrap_or(position).player.world();
+    if link.actions.first().is_some_and(|action| start_world.is_redundant(action)) {
         warn("data-do", Phrase::FigureRedundantAction);
     }
+    *position = end;
 
-    let cue = play(spec, &link, player)?;
+    let player = &position.player;
     // After a limit has stopped the run, the claims would be tested against stale state.
     if !link.claims.is_empty() && player.is_full() {
         return Err(attribute_error("data-expect", Phrase::ClaimUnchecked));
     }
-    for error in cue.false_claims {
-        add_finding(FindingKind::FalseClaim, error);
+    for error in &cue.false_claims {
+        add_finding(FindingKind::FalseClaim, error.clone());
     }
-    let caption = cue.clip.caption(player, &Phases::analyzed(player), lang);
-    Ok(Some(caption.text()))
+
+    let mut phases = position.phases.clone();
+    phases.complete(player);
+    let caption = cue.clip.caption(player, &phases, lang).text();
+    Ok(Some(match cue.call {
+        Some(call) => [call.describe(player, lang), caption].join(" "),
+        None => caption,
+    }))
 }
 
 /// Finds the false `expect` lines and probable mistakes of a scenario. `text` is empty for a built-in one.

@@ -60,6 +60,14 @@ impl ClipSegment {
     }
 }
 
+/// Which phase of a kind a link plays, if the run has several.
+#[derive(Clone, Copy)]
+pub(super) enum PhaseChoice {
+    First(PhaseKind),
+    /// The first one in a round that produced a leader, if there is such a round.
+    Successful(PhaseKind),
+}
+
 /// The time range that a figure plays, as one or more consecutive segments.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clip {
@@ -70,13 +78,15 @@ pub struct Clip {
 
 impl Clip {
     /// Creates a clip of the time range in `spec`. If the reader has applied an action, the clip instead runs from the
-    /// last such action to its conclusion.
-    pub fn new(spec: &FigureSpec, player: &Player) -> Self {
-        let (start, ending) = bounds(spec, player);
-        let Some((kind, concluded_at)) = ending.steady_phase else { return Self::from_range(player, start, ending.at) };
+    /// last such action to its conclusion. `phases` are those of the same run, at any position.
+    pub fn new(spec: &FigureSpec, player: &Player, phases: &Phases) -> Self {
+        let (start, ending) = bounds(spec, player, phases);
+        let Some((kind, concluded_at)) = ending.steady_phase else {
+            return Self::from_range(player, phases, start, ending.at);
+        };
 
         // Monitors outside a quorum keep probing and proposing, but the scrubber should end on the outcome.
-        let mut segments = Self::from_range(player, start, concluded_at).segments;
+        let mut segments = Self::from_range(player, phases, start, concluded_at).segments;
         if let Some(last) = segments.pop() {
             // The steady segment replaces the last one if that is of the same kind, or is empty.
             let steady_start = if last.kind == Some(kind) { last.start } else { concluded_at };
@@ -89,12 +99,12 @@ impl Clip {
     }
 
     /// Like [`Self::new`], but extended to include `at`.
-    pub(super) fn including(spec: &FigureSpec, player: &Player, at: Time) -> Self {
-        let (start, ending) = bounds(spec, player);
+    pub(super) fn including(spec: &FigureSpec, player: &Player, phases: &Phases, at: Time) -> Self {
+        let (start, ending) = bounds(spec, player, phases);
         // The clip usually starts at the reader's last action, if any. If `at` is not after that start, go back to the
         // figure's start, or to `at` if that is earlier.
         let start = if at > start { start } else { spec.from.min(at) };
-        Self::from_range(player, start, ending.at.max(at))
+        Self::from_range(player, phases, start, ending.at.max(at))
     }
 
     /// Like [`Self::new`], but extended to include a phase. Also returns that phase, and the time of its final frame.
@@ -102,25 +112,27 @@ impl Clip {
     pub(super) fn with_phase(
         spec: &FigureSpec,
         player: &Player,
-        kind: PhaseKind,
+        phases: &Phases,
+        choice: PhaseChoice,
         until: Time,
     ) -> Option<(Self, ClipSegment, Time)> {
-        let (start, ending) = bounds(spec, player);
-        let clip = Self::from_range(player, start, ending.search_limit.max(until));
-        let segment = clip.find_phase(kind)?;
+        let (start, ending) = bounds(spec, player, phases);
+        let clip = Self::from_range(player, phases, start, ending.search_limit.max(until));
+        let segment = clip.find_phase(choice)?;
         let stop = clip.final_frame_time(segment);
         Some((clip.ending_at(ending.at.max(segment.end)), segment, stop))
     }
 
     /// Returns a clip with the same end and another start.
-    pub fn starting_at(&self, player: &Player, start: Time) -> Self {
-        Self { step_action_count: self.step_action_count, ..Self::from_range(player, start, self.end()) }
+    pub fn starting_at(&self, player: &Player, phases: &Phases, start: Time) -> Self {
+        Self { step_action_count: self.step_action_count, ..Self::from_range(player, phases, start, self.end()) }
     }
 
-    fn from_range(player: &Player, start: Time, until: Time) -> Self {
-        let mut player = player.clone();
+    fn from_range(player: &Player, phases: &Phases, start: Time, until: Time) -> Self {
+        let mut player = player.copy_with_recent_events();
         player.seek(start);
-        let mut phases = Phases::new(&player);
+        let mut phases = phases.clone();
+        phases.look_ahead_fully(&player);
         let event_limit = player.world().last_event().saturating_add(MAX_EVENTS);
 
         let mut clip = Self::default();
@@ -187,15 +199,15 @@ impl Clip {
         self.segments.partition_point(|segment| segment.start <= at).saturating_sub(1)
     }
 
-    /// Returns the first segment of this kind, preferring election rounds that produced a leader.
-    fn find_phase(&self, kind: PhaseKind) -> Option<ClipSegment> {
-        let segments_of = |kind| self.segments.iter().filter(move |segment| segment.kind == Some(kind));
-        for segment in segments_of(kind) {
-            if segments_of(PhaseKind::Victory).any(|victory| victory.round_index == segment.round_index) {
-                return Some(*segment);
-            }
+    fn find_phase(&self, choice: PhaseChoice) -> Option<ClipSegment> {
+        let segments_of = |kind| self.segments.iter().filter(move |segment| segment.kind == Some(kind)).copied();
+        let has_victory = |segment: &ClipSegment| {
+            segments_of(PhaseKind::Victory).any(|victory| victory.round_index == segment.round_index)
+        };
+        match choice {
+            PhaseChoice::First(kind) => segments_of(kind).next(),
+            PhaseChoice::Successful(kind) => segments_of(kind).find(has_victory).or_else(|| segments_of(kind).next()),
         }
-        segments_of(kind).next().copied()
     }
 
     /// Returns the time at which to stop after playing one phase: usually just before its end, while its messages are
@@ -275,7 +287,7 @@ impl Clip {
     }
 
     /// Plans the pace of a link or button, from the position of `player` to `stop`.
-    pub fn time_lapse(&self, player: &Player, stop: Time, lang: Lang) -> TimeLapse {
+    pub fn time_lapse(&self, player: &Player, phases: &Phases, stop: Time, lang: Lang) -> TimeLapse {
         let mut stops = Vec::new();
         let mut limit_ms = MAX_PLAYBACK_MS;
         for (index, at) in self.note_times(player).into_iter().enumerate() {
@@ -287,7 +299,7 @@ impl Clip {
         }
         stops.push(stop);
 
-        TimeLapse::new(player, &stops, u64::from(limit_ms) * 1_000)
+        TimeLapse::new(player, phases, &stops, u64::from(limit_ms) * 1_000)
     }
 
     /// Returns the author's note to show now. A note is hidden once its phase ends, or a link or button acts.
@@ -327,15 +339,18 @@ fn reading_time_ms(text: &str) -> u32 {
     note::reading_ms(text) * 2 / 3
 }
 
-/// Returns the start and the end of the clip that [`Clip::new`] describes.
-fn bounds(spec: &FigureSpec, player: &Player) -> (Time, Ending) {
-    if let Some(action) = player.script().iter().rfind(|entry| entry.by == By::User) {
-        return (action.at, Ending::new(player, action.at, action.at, spec.offers_commands));
-    }
-    if let Some(to) = spec.to {
-        return (spec.from, Ending { at: to, search_limit: to, steady_phase: None });
-    }
+/// Returns the start of the clip that [`Clip::new`] describes.
+pub(super) fn clip_start(spec: &FigureSpec, player: &Player) -> Time {
+    player.last_user_action().map_or(spec.from, |action| action.at)
+}
 
-    let until = last_scripted_time(player).max(spec.from);
-    (spec.from, Ending::new(player, spec.from, until, spec.offers_commands))
+/// Returns the start and the end of the clip that [`Clip::new`] describes.
+fn bounds(spec: &FigureSpec, player: &Player, phases: &Phases) -> (Time, Ending) {
+    let start = clip_start(spec, player);
+    let until = match (player.last_user_action(), spec.to) {
+        (Some(_), _) => start,
+        (None, Some(to)) => return (start, Ending { at: to, search_limit: to, steady_phase: None }),
+        (None, None) => last_scripted_time(player).max(start),
+    };
+    (start, Ending::new(player, &phases.episodes, start, until, spec.offers_commands))
 }

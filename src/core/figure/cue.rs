@@ -1,22 +1,39 @@
-//! Works out what a click on a link plays. The page and `monscope check` both follow the result.
+//! Works out what a link plays from a position of the run. The page and `monscope check` both follow the result.
 
+use super::calls::{Call, CallTarget, SearchStart};
 use super::claim::seconds;
-use super::clip::{Clip, ClipSegment};
-use super::links::{LinkAttributes, PlayTarget, ProseLink};
+use super::clip::{Clip, ClipSegment, PhaseChoice, clip_start};
+use super::links::{PlayTarget, ProseLink};
 use super::spec::{FigureSpec, attribute_error, check_reachable};
 use crate::mon::Time;
 use crate::player::Player;
-use crate::player::phases::PhaseKind;
+use crate::player::phases::{PhaseKind, Phases};
+use crate::scenario::By;
 use crate::scenario::syntax::DocError;
-use crate::scenario::{By, Scenario};
-use crate::sim::Action;
+use crate::sim::{Action, EventId};
 use crate::text::Phrase;
+
+/// A position in a figure's run, from which a link can play.
+#[derive(Clone, Debug)]
+pub struct Position {
+    pub player: Player,
+    /// They are carried from link to link, because building them replays the run. They may lag behind `player`.
+    pub phases: Phases,
+    /// The call on which the previous link stopped.
+    pub call: Option<Call>,
+}
+
+impl Position {
+    /// Returns the position at which the figure opens.
+    pub fn opening(spec: &FigureSpec) -> Self {
+        let player = spec.new_player();
+        Self { phases: Phases::new(&player), player, call: None }
+    }
+}
 
 /// The instructions for playing one link, in the order of the fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cue {
-    /// The run and time to restore, or `None` to continue the current run.
-    pub restore: Option<(Scenario, Time)>,
     pub actions: Vec<Action>,
     /// The range of the scrubber, which includes `start` and `stop`.
     pub clip: Clip,
@@ -24,157 +41,159 @@ pub struct Cue {
     pub stop: Time,
     /// The phase that the link names.
     pub phase: Option<ClipSegment>,
-    /// The claims of `data-expect` that do not hold at `stop`.
+    /// The call that the link names. The link stops right after it, even if more events are due at `stop`.
+    pub call: Option<Call>,
+    /// The claims of `data-expect` that do not hold when the link stops.
     pub false_claims: Vec<DocError>,
 }
 
 impl Cue {
-    /// Plans the link at `index`. In a figure with `steps`, the result does not depend on the `current` run.
-    pub fn new(spec: &FigureSpec, links: &[LinkAttributes], index: usize, current: &Player) -> Result<Self, DocError> {
-        let link = links[index].parse(&spec.scenario)?;
-        let Some(mut player) = starting_player(spec, &link, &links[..index], current) else {
-            return play(spec, &link, &mut current.clone());
+    /// Plans `link` from `start`. Also returns the position at which it stops.
+    pub(super) fn new(spec: &FigureSpec, link: &ProseLink, start: &Position) -> Result<(Self, Position), DocError> {
+        let mut position = start.clone();
+        let first_action = apply_actions(&link.actions, &mut position.player)?;
+        position.phases.complete(&position.player);
+
+        let has_actions = first_action.is_some();
+        let mut cue = match link.play {
+            None => Self::without_target(spec, &position, has_actions),
+            Some(PlayTarget::Time(at)) => Self::until(spec, &position, at, has_actions)?,
+            Some(PlayTarget::Phase(kind)) => Self::of_phase(spec, &position, kind, has_actions)?,
+            Some(PlayTarget::Call(target)) => Self::until_call(spec, &position, target, first_action)?,
         };
+        cue.actions.clone_from(&link.actions);
+        // Count the applied actions up to the first one that differs from those that the notes describe.
+        let action_pairs = user_actions(&position.player).zip(&spec.narrated_actions);
+        cue.clip.step_action_count = action_pairs.take_while(|(applied, narrated)| applied == narrated).count();
 
-        let run = if player.user_action_count() == 0 { spec.scenario.clone() } else { player.single_run_document() };
-        let restore = Some((run, player.now()));
-        let cue = play(spec, &link, &mut player)?;
-        Ok(Self { restore, ..cue })
-    }
-}
-
-/// Returns the run in which `link` starts, or `None` if that is `current`.
-pub(super) fn starting_player(
-    spec: &FigureSpec,
-    link: &ProseLink,
-    earlier_links: &[LinkAttributes],
-    current: &Player,
-) -> Option<Player> {
-    // An invalid link reports its own error, and does not affect the others.
-    let mut earlier_links: Vec<_> = earlier_links.iter().filter_map(|link| link.parse(&spec.scenario).ok()).collect();
-    if spec.has_steps {
-        if link.resets {
-            return Some(spec.new_player());
-        }
-        let last_reset = earlier_links.iter().rposition(|link| link.resets).unwrap_or(0);
-        return Some(replay(spec, &earlier_links[last_reset..]));
+        cue.move_to_stop(&mut position);
+        let failures = link.claims.iter().filter_map(|claim| claim.check(&position.player).err());
+        cue.false_claims = failures.map(|message| attribute_error("data-expect", message)).collect();
+        Ok((cue, position))
     }
 
-    // Without `steps`, only the earlier actions are replayed, and only if the link does not suit the current run.
-    for earlier_link in &mut earlier_links {
-        earlier_link.play = None;
-    }
-    if let Some(first_action) = link.actions.first() {
-        // Start over if the action would have no effect, as on a second click.
-        let is_redundant = current.world().is_redundant(first_action);
-        return is_redundant.then(|| replay(spec, &earlier_links));
+    /// Moves from the position for which this cue was planned to the one at which it stops, without planning again.
+    pub(super) fn repeat(&self, position: &mut Position) {
+        // These actions were valid when the cue was planned.
+        let _ = apply_actions(&self.actions, &mut position.player);
+        self.move_to_stop(position);
     }
 
-    // Start over if the reader has applied other actions or the run lacks the phase, unless the replay lacks it.
-    let target = link.play?;
-    if has_only_actions_of(&earlier_links, current) && has_target(spec, current, target) {
-        return None;
+    fn move_to_stop(&self, position: &mut Position) {
+        position.player.go_to_moment(self.stop, self.call.map(|call| call.decision.id.get()));
+        position.call = self.call;
     }
 
-    let replayed = replay(spec, &earlier_links);
-    has_target(spec, &replayed, target).then_some(replayed)
-}
-
-/// Whether every action that the reader has applied belongs to one of `links`.
-fn has_only_actions_of(links: &[ProseLink], player: &Player) -> bool {
-    user_actions(player).all(|action| links.iter().any(|link| link.actions.contains(action)))
-}
-
-fn has_target(spec: &FigureSpec, player: &Player, target: PlayTarget) -> bool {
-    match target {
-        PlayTarget::Phase(kind) => Clip::with_phase(spec, player, kind, Time::ZERO).is_some(),
-        PlayTarget::Time(_) => true,
-    }
-}
-
-fn user_actions(player: &Player) -> impl Iterator<Item = &Action> {
-    player.script().iter().filter(|entry| entry.by == By::User).map(|entry| &entry.action)
-}
-
-fn replay(spec: &FigureSpec, links: &[ProseLink]) -> Player {
-    let mut player = spec.new_player();
-    for link in links.iter().filter(|link| !link.actions.is_empty() || link.play.is_some()) {
-        // A link that cannot play reports that when it is clicked.
-        let _ = play(spec, link, &mut player);
-    }
-    player
-}
-
-/// Plays `link` from the position of `run`, and leaves the run where the link stops. An error changes nothing.
-pub(super) fn play(spec: &FigureSpec, link: &ProseLink, run: &mut Player) -> Result<Cue, DocError> {
-    let mut player = run.clone();
-    for action in &link.actions {
-        player.apply(action.clone()).map_err(|reason| attribute_error("data-do", reason))?;
+    /// Returns the phase in which the link stops.
+    pub fn final_phase(&self) -> Option<PhaseKind> {
+        self.phase.unwrap_or_else(|| self.clip.segments()[self.clip.index_at(self.stop)]).kind
     }
 
-    let has_actions = !link.actions.is_empty();
-    let Playback { mut clip, start, stop, phase } = match link.play {
-        None => Playback::without_target(spec, &player, has_actions),
-        Some(PlayTarget::Time(at)) => Playback::until(spec, &player, at, has_actions)?,
-        Some(PlayTarget::Phase(kind)) => Playback::of_phase(spec, &player, kind)?,
-    };
-    // Count the applied actions up to the first one that differs from those that the notes describe.
-    clip.step_action_count =
-        user_actions(&player).zip(&spec.narrated_actions).take_while(|(applied, narrated)| applied == narrated).count();
+    const fn from_range(clip: Clip, start: Time, stop: Time) -> Self {
+        Self { actions: Vec::new(), clip, start, stop, phase: None, call: None, false_claims: Vec::new() }
+    }
 
-    player.seek(stop);
-    let failures = link.claims.iter().filter_map(|claim| claim.check(&player).err());
-    let false_claims = failures.map(|message| attribute_error("data-expect", message)).collect();
-
-    *run = player;
-    Ok(Cue { restore: None, actions: link.actions.clone(), clip, start, stop, phase, false_claims })
-}
-
-/// The part of a run that a link plays, once its actions have been applied. The fields are those of [`Cue`].
-struct Playback {
-    clip: Clip,
-    start: Time,
-    stop: Time,
-    phase: Option<ClipSegment>,
-}
-
-impl Playback {
     /// Plays the link's actions to their conclusion. A link without actions plays nothing.
-    fn without_target(spec: &FigureSpec, player: &Player, has_actions: bool) -> Self {
-        let clip = Clip::new(spec, player);
+    fn without_target(spec: &FigureSpec, Position { player, phases, .. }: &Position, has_actions: bool) -> Self {
+        let clip = Clip::new(spec, player, phases);
         let start = player.now();
         let stop = if has_actions { clip.end() } else { start };
-        Self { clip, start, stop, phase: None }
+        Self::from_range(clip, start, stop)
     }
 
     /// Plays up to `stop`, and starts over if that time has passed.
-    fn until(spec: &FigureSpec, player: &Player, stop: Time, has_actions: bool) -> Result<Self, DocError> {
+    fn until(spec: &FigureSpec, position: &Position, stop: Time, has_actions: bool) -> Result<Self, DocError> {
+        let Position { player, phases, .. } = position;
         let now = player.now();
         if stop < now && spec.has_steps && has_actions {
             let message = Phrase::FigureStopBeforeAction.with("time", seconds(now.since(Time::ZERO)));
             return Err(attribute_error("data-play", message));
         }
-        check_reachable("data-play", stop, &mut player.clone())?;
+        check_reachable("data-play", stop, &mut player.copy_with_recent_events())?;
 
-        let clip = Clip::including(spec, player, stop);
+        let clip = Clip::including(spec, player, phases, stop);
         // At `stop`, a link without actions would play nothing, so it starts over too.
         let continues = now < stop || (now == stop && has_actions);
         let start = if continues { now } else { clip.start() };
-        Ok(Self { clip, start, stop, phase: None })
+        Ok(Self::from_range(clip, start, stop))
     }
 
-    fn of_phase(spec: &FigureSpec, player: &Player, kind: PhaseKind) -> Result<Self, DocError> {
-        let mut found = Clip::with_phase(spec, player, kind, Time::ZERO);
+    /// Plays one phase. A link with actions plays from them, up to the first such phase.
+    fn of_phase(spec: &FigureSpec, position: &Position, kind: PhaseKind, has_actions: bool) -> Result<Self, DocError> {
+        let Position { player, phases, .. } = position;
+        let choice = if has_actions { PhaseChoice::First(kind) } else { PhaseChoice::Successful(kind) };
+        let mut found = Clip::with_phase(spec, player, phases, choice, Time::ZERO);
         // Another link may play past the figure's end, so also search up to its time.
         if found.is_none()
             && let Some(last_link_time) = spec.last_link_time
         {
-            found = Clip::with_phase(spec, player, kind, last_link_time);
+            found = Clip::with_phase(spec, player, phases, choice, last_link_time);
         }
 
         let Some((clip, segment, stop)) = found else {
             return Err(attribute_error("data-play", Phrase::FigureNoPhase.with("phase", kind.label())));
         };
-        Ok(Self { clip, start: segment.start, stop, phase: Some(segment) })
+        let start = if has_actions { player.now() } else { segment.start };
+        Ok(Self { phase: Some(segment), ..Self::from_range(clip, start, stop) })
     }
+
+    fn until_call(
+        spec: &FigureSpec,
+        position: &Position,
+        target: CallTarget,
+        first_action: Option<EventId>,
+    ) -> Result<Self, DocError> {
+        let Position { player, phases, .. } = position;
+        let call = find_call(spec, position, target, first_action)?;
+
+        let stop = call.decision.at;
+        // The call can occur at the instant of the action, which should still begin the clip.
+        let clip = Clip::including(spec, player, phases, stop.just_after());
+        let start = if player.now() <= stop { player.now() } else { clip.start() };
+        Ok(Self { call: Some(call), ..Self::from_range(clip, start, stop) })
+    }
+}
+
+/// Returns the next call, or else the first one since the latest action. `first_action` is that of the link itself.
+pub(super) fn find_call(
+    spec: &FigureSpec,
+    position: &Position,
+    target: CallTarget,
+    first_action: Option<EventId>,
+) -> Result<Call, DocError> {
+    let player = &position.player;
+    let next = match (first_action, position.call) {
+        (Some(action), _) => SearchStart::AfterEvent(action),
+        (None, Some(call)) => SearchStart::AfterCall(call),
+        (None, None) => SearchStart::At(player.now()),
+    };
+    if let Some(call) = target.find(player, next) {
+        return Ok(call);
+    }
+    if first_action.is_some() {
+        return Err(target.missing_call_error(player, next, player.now(), None));
+    }
+
+    // The previous link may have played an action to its conclusion, and so past the call.
+    let start_time = clip_start(spec, player).min(player.now());
+    let passed_call = target.find(player, SearchStart::At(start_time));
+    // Steps from call to call tell the order of events, so they must not go back.
+    if spec.has_steps && position.call.is_some() {
+        return Err(target.missing_call_error(player, next, player.now(), passed_call));
+    }
+    passed_call.ok_or_else(|| target.missing_call_error(player, SearchStart::At(start_time), start_time, None))
+}
+
+/// Returns the event of the first action, if there is one.
+fn apply_actions(actions: &[Action], player: &mut Player) -> Result<Option<EventId>, DocError> {
+    let mut first_event = None;
+    for action in actions {
+        let event = player.apply(action.clone()).map_err(|reason| attribute_error("data-do", reason))?;
+        first_event = first_event.or(Some(event));
+    }
+    Ok(first_event)
+}
+
+pub(super) fn user_actions(player: &Player) -> impl Iterator<Item = &Action> {
+    player.script().iter().filter(|entry| entry.by == By::User).map(|entry| &entry.action)
 }

@@ -28,11 +28,12 @@ pub(super) struct Ending {
 
 impl Ending {
     /// Finds the end of a clip that begins at `start`, and includes `until` and the episode in progress at that time.
-    /// `offers_commands` says whether the reader may request a monmap change next.
-    pub(crate) fn new(player: &Player, start: Time, until: Time, offers_commands: bool) -> Self {
-        let mut player = player.clone();
+    /// `episodes` has what is already known about the run. `offers_commands` says whether the reader may request a
+    /// monmap change next.
+    pub(crate) fn new(player: &Player, episodes: &Episodes, start: Time, until: Time, offers_commands: bool) -> Self {
+        let mut player = player.copy_with_recent_events();
         player.seek(until);
-        let outcome = seek_conclusion(&mut player);
+        let outcome = seek_conclusion(&mut player, episodes.clone());
         let concluded_at = player.now();
 
         // Stop before the next scripted action.
@@ -71,8 +72,7 @@ impl Ending {
 }
 
 /// Advances to the conclusion of the current episode, or of the one that interrupts it.
-fn seek_conclusion(player: &mut Player) -> Outcome {
-    let mut episodes = Episodes::default();
+fn seek_conclusion(player: &mut Player, mut episodes: Episodes) -> Outcome {
     for _ in 0..MAX_INTERRUPTIONS {
         episodes.complete(player, 0);
         let Some(outlook) = episodes.outlook(player) else { break };

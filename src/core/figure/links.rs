@@ -1,6 +1,7 @@
 //! Reads the links in the surrounding text that control a figure.
 
 use super::actions::{parse_actions, split_list};
+use super::calls::{CallTarget, function_names};
 use super::claim::Claim;
 use super::spec::{attribute_error, parse_time, without_secrets};
 use crate::mon::{MonId, Time};
@@ -10,6 +11,7 @@ use crate::scenario::links::page_options::{parse_choice, parse_flag, parse_monit
 use crate::scenario::syntax::DocError;
 use crate::sim::Action;
 use crate::text::Phrase;
+use crate::view::code::function_name;
 use crate::view::stage::display::MonitorStyle;
 use crate::view::stage::scene::MonScene;
 
@@ -24,11 +26,12 @@ const PHASES_BY_NAME: [(&str, PhaseKind); 8] = [
     ("commit", PhaseKind::Commit),
 ];
 
-/// The election phase or time that a `data-play` link refers to.
+/// The election phase, time or call that a `data-play` link refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PlayTarget {
     Phase(PhaseKind),
     Time(Time),
+    Call(CallTarget),
 }
 
 /// The parsed attributes of one link. They take effect in the order of the fields.
@@ -39,6 +42,13 @@ pub struct ProseLink {
     pub(super) play: Option<PlayTarget>,
     pub(super) claims: Vec<Claim>,
     pub monitor: Option<MonId>,
+}
+
+impl ProseLink {
+    /// Returns the function and the monitor that `data-play` names, if it does.
+    pub const fn call_target(&self) -> Option<CallTarget> {
+        if let Some(PlayTarget::Call(target)) = self.play { Some(target) } else { None }
+    }
 }
 
 /// The attributes of one link as written. They can be parsed only after all links have introduced their monitors.
@@ -80,7 +90,7 @@ impl LinkAttributes {
             }
         }
         if let Some(value) = &self.play {
-            link.play = Some(parse_target(value.trim())?);
+            link.play = Some(parse_target(value.trim(), scenario)?);
         }
         if let Some(list) = &self.expect {
             link.claims = parse_claims(list, scenario)?;
@@ -106,12 +116,23 @@ fn parse_claims(list: &str, scenario: &Scenario) -> Result<Vec<Claim>, DocError>
     Ok(claims)
 }
 
-fn parse_target(value: &str) -> Result<PlayTarget, DocError> {
+fn parse_target(value: &str, scenario: &Scenario) -> Result<PlayTarget, DocError> {
     if value.starts_with(char::is_numeric) {
         return parse_time("data-play", value).map(PlayTarget::Time);
     }
 
     let names = PHASES_BY_NAME.map(|(name, _)| name);
+    match value.split_whitespace().collect::<Vec<_>>()[..] {
+        [function, "on", mon] => return CallTarget::parse(function, mon, scenario).map(PlayTarget::Call),
+        // `victory` is both a phase and a function.
+        [name] if names.contains(&name) => {}
+        [first_word, ..] if function_names(scenario.edition).contains(&function_name(first_word)) => {
+            let message = Phrase::FigureCallSyntax.with("function", function_name(first_word));
+            return Err(attribute_error("data-play", message));
+        }
+        _ => {}
+    }
+
     let index = parse_choice("data-play", Phrase::FigurePhase, value, &names)?;
     let (_, kind) = PHASES_BY_NAME[index];
     Ok(PlayTarget::Phase(kind))

@@ -1,6 +1,7 @@
 //! The model of `<mon-figure>`: its attributes, the part of the run that it plays, and the links that control it.
 
 pub mod actions;
+pub mod calls;
 pub mod check;
 mod claim;
 pub mod clip;
@@ -10,6 +11,7 @@ mod ending;
 pub mod layout;
 pub mod links;
 mod mistakes;
+pub mod planner;
 pub mod spec;
 pub mod subject;
 #[cfg(test)]

@@ -7,6 +7,7 @@ use super::links::LinkAttributes;
 use crate::input::{mask_secret_keys, parse_scenario_only};
 use crate::mon::{Span, Time};
 use crate::player::Player;
+use crate::player::episodes::Episodes;
 use crate::player::lead_in::LeadIn;
 use crate::player::phases::{PhaseKind, Phases};
 use crate::scenario::format::read::read_single_run;
@@ -120,8 +121,8 @@ impl FigureSpec {
         (original.monitors == self.scenario.monitors).then_some(entry)
     }
 
-    pub const fn code(&self) -> Option<&CodeSpec> {
-        if let FigureView::Code(code) = &self.view { Some(code) } else { None }
+    pub const fn code(&self) -> Option<CodeSpec> {
+        if let FigureView::Code(code) = self.view { Some(code) } else { None }
     }
 
     /// Creates a player for the unmodified scenario, positioned at the figure's start time.
@@ -297,7 +298,7 @@ fn default_start(scenario: &Scenario, starts_with_action: bool) -> Option<Time> 
     if starts_with_action && first_action_at.is_none() {
         // The first link's action needs a cluster that has settled.
         let offers_commands = false;
-        let startup_end = Ending::new(&player, Time::ZERO, Time::ZERO, offers_commands).at;
+        let startup_end = Ending::new(&player, &Episodes::default(), Time::ZERO, Time::ZERO, offers_commands).at;
         // A whole second is easier to read on the clock.
         return Some(startup_end.round_up(Span::SECOND));
     }

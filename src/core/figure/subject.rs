@@ -1,42 +1,41 @@
 //! Chooses the moment that represents a figure on paper. Most figures open before anything has happened.
 
+use super::calls::{Call, CallTarget};
 use super::clip::Clip;
 use super::code::CodeSpec;
-use super::cue::play;
+use super::cue::{Cue, Position};
 use super::links::LinkAttributes;
 use super::spec::FigureSpec;
 use crate::mon::Time;
 use crate::player::Player;
-use crate::player::phases::PhaseKind;
+use crate::player::phases::{PhaseKind, Phases};
 use crate::text::Lang;
 use crate::view::Source;
-use crate::view::code::Listings;
 
 /// A moment of a figure's run.
 pub struct Subject {
     pub player: Player,
     pub clip: Clip,
+    /// The call on which a link stops at this moment.
+    pub call: Option<Call>,
 }
 
 /// What a figure is about, and so what its printed moment should show.
 #[derive(Clone, Copy)]
-enum Topic<'a> {
+enum Topic {
     /// A call of the function that a code view names.
-    Call(&'a CodeSpec, &'a Listings),
+    Call(CallTarget),
     UnhealthyCluster,
 }
 
-impl<'a> Topic<'a> {
-    fn new(spec: &'a FigureSpec, listings: Option<&'a Listings>) -> Self {
-        match (spec.code(), listings) {
-            (Some(code), Some(listings)) if code.function.is_some() => Self::Call(code, listings),
-            _ => Self::UnhealthyCluster,
-        }
+impl Topic {
+    fn new(spec: &FigureSpec) -> Self {
+        spec.code().and_then(CodeSpec::target).map_or(Self::UnhealthyCluster, Self::Call)
     }
 
     fn is_shown_at_start(self, start: &Player) -> bool {
         match self {
-            Self::Call(code, listings) => code.latest_call(listings, start).is_some(),
+            Self::Call(target) => target.find_latest(start, 0).is_some(),
             Self::UnhealthyCluster => !is_healthy(start),
         }
     }
@@ -44,7 +43,7 @@ impl<'a> Topic<'a> {
     /// Whether `player`, a later position than `start`, shows the topic. A call counts only if it is new.
     fn is_shown_later(self, start: &Player, player: &Player) -> bool {
         match self {
-            Self::Call(code, listings) => code.is_called_since(listings, start, player),
+            Self::Call(target) => target.is_called_since(start, player),
             Self::UnhealthyCluster => !is_healthy(player),
         }
     }
@@ -53,14 +52,23 @@ impl<'a> Topic<'a> {
 impl Subject {
     /// Finds the moment to print, or returns `None` if the figure's start will do. In order of preference:
     ///
-    /// 1. The end of the first link that reaches a new note, unless the topic is a call.
-    /// 2. The end of the first link that shows the topic.
-    /// 3. The start, if it shows the topic. It comes first if the links do not form a sequence.
-    /// 4. The end of the first link.
-    /// 5. A moment of the scenario that shows the topic.
-    pub fn find(spec: &FigureSpec, links: &[LinkAttributes], listings: Option<&Listings>) -> Option<Self> {
+    /// 1. In a code view without `function`, the end of the first link that names a call.
+    /// 2. The end of the first link that reaches a new note, unless the topic is a call.
+    /// 3. The end of the first link that shows the topic.
+    /// 4. The start, if it shows the topic. It comes first if the links do not form a sequence.
+    /// 5. The end of the first link.
+    /// 6. A moment of the scenario that shows the topic.
+    pub fn find(spec: &FigureSpec, links: &[LinkAttributes]) -> Option<Self> {
+        let names_call = |link: &LinkAttributes| link.parse(&spec.scenario).is_ok_and(|it| it.call_target().is_some());
+        if spec.code().is_some_and(|code| code.function.is_none())
+            && links.iter().any(names_call)
+            && let Some((_, end)) = link_ends(spec, links).find(|(_, end)| end.call.is_some())
+        {
+            return Some(end);
+        }
+
         let start = spec.new_player();
-        let topic = Topic::new(spec, listings);
+        let topic = Topic::new(spec);
 
         if topic.is_shown_at_start(&start) {
             let has_link_sequence = spec.has_steps && !links.is_empty();
@@ -77,7 +85,7 @@ impl Subject {
     }
 
     /// Finds the first link that ends on a new note, or else the first that ends on the topic.
-    fn search_links(spec: &FigureSpec, links: &[LinkAttributes], start: &Player, topic: Topic<'_>) -> Option<Self> {
+    fn search_links(spec: &FigureSpec, links: &[LinkAttributes], start: &Player, topic: Topic) -> Option<Self> {
         let ends = || link_ends(spec, links).map(|(_, end)| end);
 
         // A note is the author's own choice of an important moment.
@@ -100,8 +108,8 @@ impl Subject {
 
     /// Tries the end of the clip, and then the states that lasted, latest first, because a scenario may end by
     /// repairing its fault.
-    fn search_scenario(spec: &FigureSpec, start: &Player, topic: Topic<'_>) -> Option<Self> {
-        let clip = Clip::new(spec, start);
+    fn search_scenario(spec: &FigureSpec, start: &Player, topic: Topic) -> Option<Self> {
+        let clip = Clip::new(spec, start, &Phases::new(start));
         let steady_segments = clip.segments().iter().filter(|segment| segment.kind.is_some_and(PhaseKind::is_steady));
         let mut times: Vec<Time> = steady_segments.map(|segment| segment.start.midpoint(segment.end)).collect();
         times.push(clip.end());
@@ -110,7 +118,7 @@ impl Subject {
         for at in times.into_iter().rev() {
             player.seek(at);
             if topic.is_shown_later(start, &player) {
-                return Some(Self { player, clip });
+                return Some(Self { player, clip, call: None });
             }
         }
         None
@@ -119,18 +127,19 @@ impl Subject {
 
 /// Follows the valid links in order, and yields the start time and the end of each that leaves the figure's start.
 pub(super) fn link_ends(spec: &FigureSpec, links: &[LinkAttributes]) -> impl Iterator<Item = (Time, Subject)> {
-    let mut player = spec.new_player();
+    let mut position = Position::opening(spec);
     links.iter().filter(|link| link.is_step()).filter_map(move |link| {
         let link = link.parse(&spec.scenario).ok()?;
         if spec.has_steps && link.resets {
-            player = spec.new_player();
+            position = Position::opening(spec);
         }
 
-        let cue = play(spec, &link, &mut player).ok()?;
-        if cue.stop == spec.from && cue.actions.is_empty() {
+        let (cue, end) = Cue::new(spec, &link, &position).ok()?;
+        position = end;
+        if cue.stop == spec.from && cue.actions.is_empty() && cue.call.is_none() {
             return None;
         }
-        Some((cue.start, Subject { player: player.clone(), clip: cue.clip }))
+        Some((cue.start, Subject { player: position.player.clone(), clip: cue.clip, call: cue.call }))
     })
 }
 

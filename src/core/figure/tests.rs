@@ -1,12 +1,17 @@
 //! Tests of figure attributes, clips and prose links.
 
+mod calls;
+mod planning;
 mod playback;
+
+use std::rc::Rc;
 
 use super::actions::action_label;
 use super::check::{FigureReport, FindingKind, check_figure};
 use super::clip::Clip;
-use super::cue::Cue;
+use super::cue::Position;
 use super::links::LinkAttributes;
+use super::planner::{Plan, Planner};
 use super::spec::FigureSpec;
 use crate::mon::{MonId, Time};
 use crate::player::Player;
@@ -20,6 +25,9 @@ use crate::text::Lang;
 
 type Attributes<'a> = &'a [(&'a str, &'a str)];
 
+const STEPS: Attributes<'_> = &[("steps", ""), ("from", "10s")];
+const KILL_A: Attributes<'_> = &[("data-do", "kill a")];
+
 fn find_attribute(attributes: Attributes<'_>, name: &str) -> Option<String> {
     attributes.iter().find(|(key, _)| *key == name).map(|(_, value)| (*value).to_owned())
 }
@@ -32,22 +40,37 @@ fn read_links(links: &[Attributes<'_>]) -> Vec<LinkAttributes> {
     links.iter().map(|link| LinkAttributes::read(&|name| find_attribute(link, name))).collect()
 }
 
+fn parse(text: &str, attributes: Attributes<'_>, links: &[Attributes<'_>]) -> (FigureSpec, Vec<LinkAttributes>) {
+    let links = read_links(links);
+    (FigureSpec::parse(text, &|name| find_attribute(attributes, name), &links).expect("a valid figure"), links)
+}
+
 fn check(text: &str, attributes: Attributes<'_>, links: &[Attributes<'_>]) -> FigureReport {
     check_figure(text, &|name| find_attribute(attributes, name), &read_links(links), Lang::En)
 }
 
-/// Follows a link as the page does.
-fn click(spec: &FigureSpec, links: &[LinkAttributes], index: usize, player: &mut Player) -> Result<Cue, DocError> {
-    let cue = Cue::new(spec, links, index, player)?;
-    if let Some((scenario, at)) = cue.restore.clone() {
-        *player = Player::new(scenario);
-        player.seek(at);
+/// Returns the range that the figure plays in the run of `player`.
+fn clip_of(spec: &FigureSpec, player: &Player) -> Clip {
+    Clip::new(spec, player, &Phases::new(player))
+}
+
+/// Follows a link as the page does, without anything kept from earlier clicks.
+fn click(spec: &FigureSpec, links: &[LinkAttributes], index: usize, player: &mut Player) -> Result<Plan, DocError> {
+    let current = || Rc::new(Position { player: player.clone(), phases: Phases::new(player), call: None });
+    let plan = Planner::new(spec, links).plan(spec, index, &current)?;
+    if let Some(start) = &plan.start {
+        player.clone_from(&start.player);
     }
-    for action in &cue.actions {
+    for action in &plan.cue.actions {
         player.apply(action.clone()).expect("a valid action");
     }
-    player.seek(cue.stop);
-    Ok(cue)
+    player.go_to_moment(plan.cue.stop, plan.cue.call.map(|call| call.decision.id.get()));
+    Ok(plan)
+}
+
+/// Returns the time and the number of actions of the run that a plan restores, if it does.
+fn restored(plan: &Plan) -> Option<(Time, usize)> {
+    plan.start.as_ref().map(|start| (start.player.now(), start.player.user_action_count()))
 }
 
 const STRETCH: &str = "monitors 5\nedition modern\nstrategy connectivity\ntiebreaker e\n\
@@ -58,12 +81,12 @@ fn clip_after_a_user_action_ends_at_the_new_quorum() -> Result<(), DocError> {
     let spec =
         parse_figure("monitors 5\nat 90s kill b", &[("from", "10s"), ("to", "12s"), ("actions", "kill a; heal;")])?;
     let mut player = spec.new_player();
-    assert_eq!(Clip::new(&spec, &player).end(), Time::from_ms(12_000));
+    assert_eq!(clip_of(&spec, &player).end(), Time::from_ms(12_000));
     assert_eq!(action_label(&spec.actions[0], &spec.scenario, Lang::En), "Kill mon.a");
     assert!(!player.world().is_redundant(&spec.actions[0]) && player.world().is_redundant(&spec.actions[1]));
 
     player.apply(spec.actions[0].clone()).expect("a valid action");
-    let clip = Clip::new(&spec, &player);
+    let clip = clip_of(&spec, &player);
     let kinds: Vec<_> = clip.segments().iter().filter_map(|segment| segment.kind).collect();
     assert_eq!(kinds, [Detect, Probe, Propose, Vote, Wait, Victory, Recover, Quorum]);
     player.seek(clip.end());
@@ -76,7 +99,7 @@ fn clip_after_a_user_action_ends_at_the_new_quorum() -> Result<(), DocError> {
 fn every_built_in_clip_is_contiguous_and_includes_the_last_note() -> Result<(), DocError> {
     for entry in GALLERY.iter().filter(|entry| entry.scenario().compare.is_empty()) {
         let spec = parse_figure("", &[("scenario", entry.slug)])?;
-        let clip = Clip::new(&spec, &spec.new_player());
+        let clip = clip_of(&spec, &spec.new_player());
         assert_eq!(clip.start(), spec.from, "{}", entry.slug);
         assert!(clip.segments().windows(2).all(|pair| pair[0].end == pair[1].start), "{}: {clip:?}", entry.slug);
         assert!(spec.scenario.notes.iter().all(|note| note.at <= clip.end()), "{}", entry.slug);
@@ -92,12 +115,12 @@ fn every_built_in_clip_is_contiguous_and_includes_the_last_note() -> Result<(), 
 fn a_cluster_that_never_settles_has_a_finite_clip() -> Result<(), DocError> {
     let text = "monitors 3\nat 10s kill a b";
     let spec = parse_figure(text, &[])?;
-    let clip = Clip::new(&spec, &spec.new_player());
+    let clip = clip_of(&spec, &spec.new_player());
     assert_eq!(clip.start(), Time::from_ms(8_000));
     assert!((20_000_000..40_000_000).contains(&clip.end().0), "{clip:?}");
 
     let spec = parse_figure(text, &[("to", "3600s")])?;
-    let clip = Clip::new(&spec, &spec.new_player());
+    let clip = clip_of(&spec, &spec.new_player());
     assert_eq!(clip.end(), Time::from_ms(3_600_000));
     assert!(clip.segments().len() < 100);
     Ok(())
@@ -108,14 +131,14 @@ fn a_note_ends_with_its_phase_or_when_the_reader_acts() -> Result<(), DocError> 
     let text = "monitors 3\nnote 0s \"Calm.\"\nat 12s kill a";
     let spec_starting_after_kill = parse_figure(text, &[("from", "13s")])?;
     assert_eq!(
-        Clip::new(&spec_starting_after_kill, &spec_starting_after_kill.new_player())
+        clip_of(&spec_starting_after_kill, &spec_starting_after_kill.new_player())
             .note(&spec_starting_after_kill.new_player(), Lang::En),
         None
     );
 
     let spec = parse_figure(text, &[("from", "10s")])?;
     let mut player = spec.new_player();
-    let clip = Clip::new(&spec, &player);
+    let clip = clip_of(&spec, &player);
     assert_eq!(clip.note(&player, Lang::En), Some("Calm."));
     player.seek(Time::from_ms(13_000));
     assert_eq!(clip.note(&player, Lang::En), None);
@@ -140,14 +163,14 @@ fn a_link_first_replays_the_actions_of_skipped_links() -> Result<(), DocError> {
     let spec = parse_figure("monitors 5", &[("from", "10s")])?;
     let links = read_links(&[&[("data-play", "30s")], &[("data-do", "kill a")], &[("data-play", "vote")]]);
     let mut player = spec.new_player();
-    assert!(click(&spec, &links, 2, &mut player)?.restore.is_some(), "the skipped kill should be replayed");
+    assert!(click(&spec, &links, 2, &mut player)?.start.is_some(), "the skipped kill should be replayed");
     assert_eq!(player.user_action_count(), 1);
-    assert_eq!(click(&spec, &links, 2, &mut player)?.restore, None);
-    assert_eq!(click(&spec, &links, 1, &mut player)?.restore, Some((spec.scenario.clone(), spec.from)));
+    assert_eq!(restored(&click(&spec, &links, 2, &mut player)?), None);
+    assert_eq!(restored(&click(&spec, &links, 1, &mut player)?), Some((spec.from, 0)));
     assert_eq!(player.snapshot().leader, Some(1));
     click(&spec, &links, 0, &mut player)?;
     assert_eq!(player.user_action_count(), 0);
-    assert_eq!(click(&spec, &links, 1, &mut player)?.start, Time::from_ms(30_000));
+    assert_eq!(click(&spec, &links, 1, &mut player)?.cue.start, Time::from_ms(30_000));
     Ok(())
 }
 
@@ -169,8 +192,9 @@ fn a_step_starts_where_the_previous_one_stopped_whatever_came_before() -> Result
     let mut results = Vec::new();
     for index in 0..links.len() {
         let previous_stop = if [3, 6].contains(&index) { spec.from } else { player.now() };
-        let cue = click(&spec, &links, index, &mut player)?;
-        assert_eq!(cue.restore.as_ref().map(|(_, at)| *at), Some(previous_stop));
+        let plan = click(&spec, &links, index, &mut player)?;
+        assert_eq!(restored(&plan).map(|(at, _)| at), Some(previous_stop));
+        let cue = plan.cue;
         assert_eq!(cue.false_claims, []);
         // "Open in monscope" passes the run as text.
         let mut reopened = Player::new(crate::scenario::parse(&player.document().to_text())?);
@@ -180,7 +204,7 @@ fn a_step_starts_where_the_previous_one_stopped_whatever_came_before() -> Result
     }
     for index in (0..links.len()).rev() {
         player.apply(Action::Kill(vec![MonId(1)])).expect("a valid action");
-        assert_eq!((click(&spec, &links, index, &mut player)?, format!("{:?}", player.snapshot())), results[index]);
+        assert_eq!((click(&spec, &links, index, &mut player)?.cue, format!("{:?}", player.snapshot())), results[index]);
     }
     Ok(())
 }
@@ -201,8 +225,8 @@ fn a_figure_and_an_action_end_on_the_conclusion() -> Result<(), DocError> {
         let script: String = actions.split(';').map(|action| format!("\nat 30s {action}")).collect();
         let spec = parse_figure(&format!("{text}{script}"), &[])?;
         let mut player = spec.new_player();
-        player.seek(Clip::new(&spec, &player).end());
-        let scripted = Clip::new(&spec, &player).caption(&player, &Phases::analyzed(&player), Lang::En).text();
+        player.seek(clip_of(&spec, &player).end());
+        let scripted = clip_of(&spec, &player).caption(&player, &Phases::analyzed(&player), Lang::En).text();
         let linked = check(text, &[("from", "30s")], &[&[("data-do", actions)]]).captions.remove(0);
         for caption in [scripted, linked.expect("a caption")] {
             assert!(caption.contains(expected), "{actions}: {caption}");
@@ -216,7 +240,7 @@ fn the_scrubber_ends_on_the_outcome_while_other_monitors_keep_trying() -> Result
     let netsplit = format!("{STRETCH}at 10s partition a b | c d");
     for (text, kind) in [(netsplit.as_str(), Quorum), ("monitors 3\nat 10s kill b c", Blocked)] {
         let spec = parse_figure(text, &[])?;
-        let clip = Clip::new(&spec, &spec.new_player());
+        let clip = clip_of(&spec, &spec.new_player());
         assert_eq!(clip.segments()[clip.index_at(clip.end())].kind, Some(kind));
     }
     Ok(())
@@ -240,7 +264,7 @@ fn a_command_after_repeated_elections_reaches_a_working_quorum() {
 #[test]
 fn messages_that_wait_for_a_paused_monitor_do_not_prolong_a_phase() -> Result<(), DocError> {
     let spec = parse_figure("monitors 3\nat 10s pause a", &[("to", "120s")])?;
-    let clip = Clip::new(&spec, &spec.new_player());
+    let clip = clip_of(&spec, &spec.new_player());
     let kinds: Vec<_> = clip.segments().iter().filter_map(|segment| segment.kind).collect();
     assert_eq!(kinds, [Quorum, Detect, Probe, Propose, Vote, Wait, Victory, Recover, Quorum]);
     Ok(())

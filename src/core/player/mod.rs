@@ -261,6 +261,11 @@ impl Player {
         self.history.weight()
     }
 
+    /// Returns the approximate size of the keyframes and the events, in bytes.
+    pub(crate) fn weight(&self) -> usize {
+        self.history.weight() + self.trace.weight()
+    }
+
     /// Returns the furthest time that has been played.
     pub fn known_until(&self) -> Time {
         self.now().max(self.furthest_time)

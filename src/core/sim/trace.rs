@@ -327,6 +327,22 @@ impl Trace {
         }
     }
 
+    /// Returns a copy whose window omits the events up to and including `last_omitted_id`.
+    pub(crate) fn copy_after(&self, last_omitted_id: u32) -> Self {
+        let omitted_count = self.between(0, last_omitted_id).len();
+        Self {
+            window_offset: self.window_offset + omitted_count as u32,
+            events: self.events[omitted_count..].to_vec(),
+            marks: self.marks.clone(),
+            ..*self
+        }
+    }
+
+    /// Returns the size of the stored events, in bytes.
+    pub(crate) const fn weight(&self) -> usize {
+        (self.events.capacity() + self.marks.capacity()) * size_of::<Event>()
+    }
+
     /// Empties the window, so that it next starts with the event after `last_id`.
     pub(crate) fn begin_after(&mut self, last_id: u32) {
         self.events.clear();

@@ -11,6 +11,8 @@ phrases! {
     CodeNoPrevious = "No earlier decision of {mon} was found.",
     CodeNoNext = "No later decision of {mon} was found.",
     CodeNoDecision = "{mon} has made no recent decision.",
+    CodeWaiting = "Waiting for {mon} to call this function.",
+    CodeVariables = "Variables",
     CodeDown = "{mon} is down now.",
     CodePseudocode = "pseudocode",
     CodeCallStack = "Call stack",

@@ -23,11 +23,10 @@ pub(super) struct DecisionProps {
     pub run: RunHandle,
     pub mon: MonId,
     pub event: Option<EventId>,
-    pub listings: &'static Listings,
     pub lang: Lang,
-    /// The function to show instead of the deciding one, if the decision called it.
+    /// The only function to show, if the decision called it.
     #[prop_or_default]
-    pub function: Option<AttrValue>,
+    pub function: Option<&'static str>,
     /// Opens the story of a rule.
     #[prop_or_default]
     pub on_story: Option<Callback<&'static Entry>>,
@@ -35,28 +34,55 @@ pub(super) struct DecisionProps {
 
 #[component]
 pub(super) fn DecisionView(props: &DecisionProps) -> Html {
-    let &DecisionProps { ref run, mon, event, listings, lang, ref function, ref on_story } = props;
+    let &DecisionProps { ref run, mon, event, lang, function, ref on_story } = props;
     let history = use_run(run, |run| (run.revision().loads, run.revision().history));
     let decision = use_memo((event, history, lang), |_| {
-        run.with_player(|player| DecisionCode::new(listings, player, event?, lang))
+        run.with_player(|player| DecisionCode::new(Listings::embedded(), player, event?, lang))
     });
 
     let Some(decision) = &*decision else {
         return html! { <p class="decision dim">{ about_monitor(Phrase::CodeNoDecision, run, mon, lang) }</p> };
     };
     let render_function = |(index, root): (usize, &CodeFunction)| {
-        let key = format!("{event:?} {index}");
-        html! { <CallStack {key} root={root.clone()} function={function.clone()} {lang} on_story={on_story.clone()} /> }
+        let key = format!("{event:?} {function:?} {index}");
+        html! { <CallStack {key} root={root.clone()} {function} {lang} on_story={on_story.clone()} /> }
     };
+    let calls_function = |root: &&CodeFunction| function.is_some() && root.call_stack(function).is_some();
+    let roots = decision.functions.iter().find(calls_function).map_or(&decision.functions[..], std::slice::from_ref);
 
     html! {
         <div class="decision">
             <p class="decision-head">{ svg::headline(&decision.head) }</p>
             <p class="decision-context"><span>{ &decision.when }</span>{ " " }<span>{ &decision.ranks }</span></p>
-            <div>{ for decision.functions.iter().enumerate().map(render_function) }</div>
+            <div>{ for roots.iter().enumerate().map(render_function) }</div>
             <p class="decision-reason">{ svg::line(&decision.sentence) }</p>
-            { variable_table(&decision.variables) }
+            <Variables variables={decision.variables.clone()} {lang} />
         </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct VariablesProps {
+    variables: Vec<FieldChange>,
+    lang: Lang,
+}
+
+/// Shows the variables. The style sheet shows the button that folds them only in a narrow figure.
+#[component]
+fn Variables(VariablesProps { variables, lang }: &VariablesProps) -> Html {
+    let is_open = use_state(|| false);
+    let onclick = {
+        let is_open = is_open.clone();
+        move |_| is_open.set(!*is_open)
+    };
+
+    html! {
+        if !variables.is_empty() {
+            <button type="button" class="fold-variables" aria-expanded={is_open.to_string()} {onclick}>
+                { lang.text(Phrase::CodeVariables) }{ icon::DOWN.view() }
+            </button>
+            { variable_table(variables) }
+        }
     }
 }
 
@@ -73,7 +99,7 @@ pub(super) fn about_monitor(phrase: Phrase, run: &RunHandle, mon: MonId, lang: L
 #[derive(PartialEq, Properties)]
 struct CallStackProps {
     root: CodeFunction,
-    function: Option<AttrValue>,
+    function: Option<&'static str>,
     lang: Lang,
     on_story: Option<Callback<&'static Entry>>,
 }
@@ -84,7 +110,7 @@ fn CallStack(CallStackProps { root, function, lang, on_story }: &CallStackProps)
     // The innermost function is shown until the user chooses another.
     let chosen_depth = use_state(|| usize::MAX);
 
-    let stack = calls_to_show(root, function.as_deref());
+    let stack = calls_to_show(root, *function);
     let shown_depth = (*chosen_depth).min(stack.len() - 1);
     let caller_depth = shown_depth.saturating_sub(1);
     let render_frame = |(depth, function): (usize, &&CodeFunction)| {
@@ -171,7 +197,9 @@ pub(super) fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
         <>
             <span class="decision-buttons">
                 { icon_button(icon::BACK, lang.text(Phrase::CodePrevious), on_previous) }
-                <button type="button" class="line" onclick={on_next}>{ lang.text(Phrase::CodeNext) }</button>
+                <button type="button" class="line" onclick={on_next}>
+                    <span>{ lang.text(Phrase::CodeNext) }</span>{ icon::STEP.view() }
+                </button>
             </span>
             <p class="decision-status" aria-live="polite">
                 if let Some((_, phrase)) = current_failure {

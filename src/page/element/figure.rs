@@ -1,13 +1,11 @@
 //! Mounts and unmounts the content of a `<mon-figure>` element.
 
 use std::rc::Rc;
-use std::sync::OnceLock;
 
 use js_sys::{Array, Function};
 use monscope_core::figure::spec::{FigureSpec, FigureView};
 use monscope_core::player::api::calls::Problem;
 use monscope_core::scenario::syntax::DocError;
-use monscope_core::view::code::Listings;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlElement;
 use yew::{Callback, html};
@@ -19,12 +17,8 @@ use super::root::Root;
 use super::startup::cannot_render_error;
 use crate::page::browser::{scripts, to_js};
 use crate::page::figure::{Controller, Figure, ProseLinks};
-use crate::page::sequence::ColumnHighlight;
-use crate::page::stage::ring::{Highlights, Ring};
+use crate::page::stage::ring::Ring;
 use crate::page::state::RunHandle;
-
-/// Shared by all code figures on the page.
-static LISTINGS: OnceLock<Listings> = OnceLock::new();
 
 /// A figure that is rendered in a `<mon-figure>` element, with the state that it needs until it is unmounted.
 pub struct MountedFigure {
@@ -33,14 +27,12 @@ pub struct MountedFigure {
     find_links: Function,
     controller: Rc<Controller>,
     links: Rc<ProseLinks>,
-    ring: Option<Ring>,
-    column: ColumnHighlight,
     root: Root,
 }
 
 impl MountedFigure {
     /// Renders the figure into `container`. `text` is the scenario's source. `find_links` returns the links in the host
-    /// page's text that control this figure. `listings` is the text of `listings.txt`, which only a code figure needs.
+    /// page's text that control this figure.
     pub fn new(
         host: HtmlElement,
         container: &HtmlElement,
@@ -48,7 +40,6 @@ impl MountedFigure {
         services: scripts::LoaderServices,
         find_links: Function,
         page_url: Option<String>,
-        listings: Option<String>,
     ) -> Result<Self, JsValue> {
         scripts::set_services(services);
         let lang = resolve_language(&host);
@@ -57,15 +48,11 @@ impl MountedFigure {
         let link_elements = call_for_elements(&find_links);
         let to_problem = |error| to_js(&Problem::new(&error, lang));
         let spec = parse_spec(&host, text, &link_elements).map_err(to_problem)?;
-        let listings = listings.map(|text| LISTINGS.get_or_init(|| Listings::parse(&text)));
-        if let Some((code, listings)) = spec.code().zip(listings) {
-            code.check_function(listings, spec.scenario.edition).map_err(to_problem)?;
-        }
 
         let run = RunHandle::for_figure(spec.new_player());
         let events = ElementEvents::new(host.clone(), &run, lang);
         let on_error = Callback::from(move |error| events.report_errors(&[error]));
-        let controller = Controller::new(run, spec, listings, lang, on_error);
+        let controller = Controller::new(run, spec, lang, on_error);
         let make_error = || to_js(&cannot_render_error(lang));
         let ring = match controller.spec.view {
             FigureView::Cluster | FigureView::Code(_) => {
@@ -76,13 +63,10 @@ impl MountedFigure {
 
         let links = ProseLinks::new(controller.clone());
         links.set_elements(link_elements);
-        let column = ColumnHighlight::default();
-        let content = html! {
-            <Figure controller={&controller} links={&links} ring={ring.clone()} column={column.clone()} {page_url} />
-        };
+        let content = html! { <Figure controller={&controller} links={&links} {ring} {page_url} /> };
         let root = Root::acquire(container, content).ok_or_else(make_error)?;
         controller.show_errors(links.errors());
-        Ok(Self { host, text: text.to_owned(), find_links, controller, links, ring, column, root })
+        Ok(Self { host, text: text.to_owned(), find_links, controller, links, root })
     }
 
     pub fn run(&self) -> Run {
@@ -106,18 +90,9 @@ impl MountedFigure {
         parse_spec(&self.host, &self.text, &elements).is_ok_and(|spec| spec == self.controller.spec)
     }
 
-    /// Highlights the monitor that `link` refers to. `None` clears the highlight. Also marks the monitor that a code
-    /// figure follows.
+    /// Highlights the monitor that `link` refers to. `None` clears the highlight.
     pub fn highlight(&self, link: Option<&HtmlElement>) {
-        let mentioned_mon = link.and_then(|link| self.links.parse(link).ok()?.monitor);
-        self.column.set(mentioned_mon);
-        if let Some(ring) = &self.ring {
-            let selected_mon = self.controller.spec.code().map(|code| code.mon);
-            ring.set_highlights(
-                Highlights { selected_mon, mentioned_mon, ..Highlights::default() },
-                self.controller.lang,
-            );
-        }
+        self.controller.set_mentioned_mon(link.and_then(|link| self.links.parse(link).ok()?.monitor));
     }
 
     pub fn unmount(self) {

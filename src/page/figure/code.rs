@@ -2,8 +2,12 @@
 
 use std::rc::Rc;
 
+use monscope_core::figure::calls::CallTarget;
 use monscope_core::figure::code::CodeSpec;
-use monscope_core::text::Phrase;
+use monscope_core::figure::subject::Subject;
+use monscope_core::mon::MonId;
+use monscope_core::sim::EventId;
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::code::Listings;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -12,45 +16,99 @@ use yew::prelude::*;
 use super::{Controller, use_controller};
 use crate::page::browser::host::set_scroll_top;
 use crate::page::browser::{rendered_scale, use_element};
-use crate::page::code::{DecisionButtons, DecisionView, about_monitor};
+use crate::page::code::{DecisionButtons, DecisionView, Listing, about_monitor};
 use crate::page::state::{RunHandle, UpdateRate, use_run_at};
+
+/// What the code view follows.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Focus {
+    pub mon: MonId,
+    /// Without a function, the view shows the monitor's latest decision.
+    function: Option<&'static str>,
+    /// Calls before this event are not shown.
+    first_event: u32,
+}
+
+impl Focus {
+    /// Follows the call that the current link names, or else the figure's attributes.
+    pub(super) fn new(controller: &Controller, code: CodeSpec) -> Self {
+        if let Some(call) = controller.linked_call() {
+            return Self::of_target(call.target, call.decision.id.get());
+        }
+        // A reader who only scrolls should see the function that the text is about.
+        if code.function.is_none()
+            && controller.is_at_opening()
+            && let Some(target) = controller.first_call_target()
+        {
+            return Self::of_target(target, u32::MAX);
+        }
+        Self { mon: code.mon, function: code.function, first_event: 0 }
+    }
+
+    const fn of_target(target: CallTarget, first_event: u32) -> Self {
+        Self { mon: target.mon, function: Some(target.function), first_event }
+    }
+}
+
+/// Finds the decision to show. It remembers its result, so that playback only searches the new events for a call.
+#[derive(Default)]
+struct DecisionSearch {
+    /// The focus and the run's history revision for which the other fields are valid.
+    key: Option<(Focus, u32)>,
+    last_searched_event: u32,
+    call: Option<EventId>,
+}
+
+impl DecisionSearch {
+    fn latest(&mut self, run: &RunHandle, focus: Focus) -> Option<EventId> {
+        let Focus { mon, function, first_event } = focus;
+        let Some(function) = function else { return run.with_player(|player| player.latest_decision(mon)) };
+
+        let key = Some((focus, run.revision().history));
+        if self.key != key {
+            *self = Self { key, ..Self::default() };
+        }
+        run.with_player(|player| {
+            let first_new_event = first_event.max(self.last_searched_event + 1);
+            if let Some(call) = (CallTarget { function, mon }).find_latest(player, first_new_event) {
+                self.call = Some(call.decision.id);
+            }
+            self.last_searched_event = player.world().last_event();
+        });
+        self.call
+    }
+}
 
 #[derive(PartialEq, Properties)]
 pub(super) struct CodeProps {
     pub controller: Rc<Controller>,
     pub code: CodeSpec,
-    pub listings: &'static Listings,
 }
 
 #[component]
-pub(super) fn Code(CodeProps { controller, code, listings }: &CodeProps) -> Html {
+pub(super) fn Code(CodeProps { controller, code }: &CodeProps) -> Html {
     let run = &controller.run;
     let lang = controller.lang;
-    let mon = code.mon;
+    let code = *code;
     let pane = use_node_ref();
-    let (event, is_up) = use_run_at(UpdateRate::Text, run, {
+    let search = use_mut_ref(DecisionSearch::default);
+    let (mon, function, event, is_up) = use_run_at(UpdateRate::Text, run, {
         let controller = controller.clone();
         move |run| {
-            let selected = controller.selected_decision();
-            run.with_player(|player| (selected.or_else(|| player.latest_decision(mon)), player.world().process(mon).up))
+            let focus = Focus::new(&controller, code);
+            let (mon, event) = match controller.selected_decision() {
+                Some((mon, event)) => (mon, Some(event)),
+                None => (focus.mon, search.borrow_mut().latest(run, focus)),
+            };
+            (mon, focus.function, event, run.with_player(|player| player.world().process(mon).up))
         }
     });
-    use_element(&pane, event, |pane: Element| reveal_deciding_line(&pane));
+    use_element(&pane, (event, function), |pane: Element| reveal_deciding_line(&pane));
 
     // Printing does not wait for yew, so the printed listing is rendered in advance.
     let printed_moment =
         use_controller(controller, |controller| controller.printed_subject().map(|subject| subject.player.moment()));
-    let function = code.function.clone().map(AttrValue::from);
-    let printed_listing = use_memo(printed_moment, |_| {
-        let player = controller.printed_subject()?.player.clone();
-        let event = code.latest_call(listings, &player).or_else(|| player.latest_decision(mon));
-        Some(html! {
-            <div class="printed-code">
-                <DecisionView run={RunHandle::for_figure(player)} {mon} {event} {lang} listings={*listings}
-                    function={function.clone()} />
-            </div>
-        })
-    });
+    let printed_listing = use_memo(printed_moment, |_| Some(printed_code(&*controller.printed_subject()?, code, lang)));
 
     let controller = controller.clone();
     let on_step = move |decision| controller.step_to(&decision);
@@ -60,11 +118,53 @@ pub(super) fn Code(CodeProps { controller, code, listings }: &CodeProps) -> Html
             <div class="code-tools"><DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} /></div>
             <div class="code-pane" ref={pane} tabindex="0" role="group" aria-label={lang.text(Phrase::CodeTitle)}>
                 if !is_up { <p class="dim">{ about_monitor(Phrase::CodeDown, run, mon, lang) }</p> }
-                <DecisionView run={run.clone()} {mon} {event} {lang} listings={*listings} {function} />
+                { decision_or_listing(run, mon, function, event, lang) }
             </div>
             { (*printed_listing).clone() }
         </div>
     }
+}
+
+/// Renders the decision `event`. Before `function` has been called, renders its listing without marks.
+fn decision_or_listing(
+    run: &RunHandle,
+    mon: MonId,
+    function: Option<&'static str>,
+    event: Option<EventId>,
+    lang: Lang,
+) -> Html {
+    let (Some(name), None) = (function, event) else {
+        return html! { <DecisionView run={run.clone()} {mon} {event} {lang} {function} /> };
+    };
+
+    let (edition, rules_off) = run.with_player(|player| (player.scenario().edition, player.scenario().rules_off));
+    let listing = Listings::embedded().function(edition, rules_off, name);
+    let signature = match &listing {
+        Some(listing) => listing.signature.clone(),
+        // Only the Paxos functions have no listing.
+        None => ["Paxos::", name].concat(),
+    };
+    html! {
+        <div class="decision">
+            <p class="dim">{ about_monitor(Phrase::CodeWaiting, run, mon, lang) }</p>
+            <div>
+                <p class="call-stack"><b>{ signature }</b></p>
+                if let Some(function) = listing {
+                    <Listing key={name} {function} {lang} />
+                }
+            </div>
+        </div>
+    }
+}
+
+fn printed_code(subject: &Subject, code: CodeSpec, lang: Lang) -> Html {
+    let focus = match subject.call {
+        Some(call) => Focus::of_target(call.target, 0),
+        None => Focus { mon: code.mon, function: code.function, first_event: 0 },
+    };
+    let run = RunHandle::for_figure(subject.player.clone());
+    let event = DecisionSearch::default().latest(&run, focus);
+    html! { <div class="printed-code">{ decision_or_listing(&run, focus.mon, focus.function, event, lang) }</div> }
 }
 
 fn reveal_deciding_line(pane: &Element) -> Option<()> {

@@ -4,20 +4,20 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
+use monscope_core::figure::calls::{self, CallTarget};
 use monscope_core::figure::clip::Clip;
-use monscope_core::figure::cue::Cue;
+use monscope_core::figure::cue::{Cue, Position as RunPosition};
 use monscope_core::figure::links::LinkAttributes;
+use monscope_core::figure::planner::{Plan, Planner};
 use monscope_core::figure::spec::FigureSpec;
 use monscope_core::figure::subject::Subject;
-use monscope_core::mon::Time;
+use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::player::api::calls::Call;
 use monscope_core::player::phases::time_lapse::TimeLapse;
-use monscope_core::scenario::Scenario;
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::sim::{Action, Event, EventId};
 use monscope_core::text::Lang;
-use monscope_core::view::code::Listings;
 use yew::Callback;
 
 use crate::page::browser::prefers_reduced_motion;
@@ -51,10 +51,10 @@ pub(crate) struct Controller {
     pub run: RunHandle,
     pub spec: FigureSpec,
     pub lang: Lang,
-    /// Only a code figure has listings.
-    pub listings: Option<&'static Listings>,
-    /// The decision that a code figure opened on, stopped on or stepped to.
+    /// The decision that the reader has stepped to in a code figure.
     selection: Cell<Option<Followed>>,
+    /// The monitor of the badge that has the pointer or the focus.
+    mentioned_mon: Cell<Option<MonId>>,
     weak_self: Weak<Self>,
     cached_clip: RefCell<CachedClip>,
     playback: Cell<Option<Playback>>,
@@ -62,6 +62,7 @@ pub(crate) struct Controller {
     awaits_autoplay: Cell<bool>,
     /// The links that control playback, in document order.
     links: RefCell<Vec<LinkAttributes>>,
+    planner: RefCell<Planner>,
     /// The moment to print. It is found on first use, and again after the links have changed.
     subject: RefCell<OnceCell<Option<Rc<Subject>>>>,
     /// The index of the link that was followed last.
@@ -98,23 +99,18 @@ fn weak_callback(controller: &Weak<Controller>, handler: fn(&Controller)) -> imp
 }
 
 impl Controller {
-    pub(crate) fn new(
-        run: RunHandle,
-        spec: FigureSpec,
-        listings: Option<&'static Listings>,
-        lang: Lang,
-        on_error: Callback<DocError>,
-    ) -> Rc<Self> {
+    pub(crate) fn new(run: RunHandle, spec: FigureSpec, lang: Lang, on_error: Callback<DocError>) -> Rc<Self> {
         let cached_clip = CachedClip {
             version: Some(script_version(&run)),
-            clip: Rc::new(run.with_player(|player| Clip::new(&spec, player))),
+            clip: Rc::new(run.phases(|phases, player| Clip::new(&spec, player, phases))),
         };
-        let controller = Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
+        Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
             weak_self: weak_self.clone(),
             cached_clip: RefCell::new(cached_clip),
             playback: Cell::new(None),
             awaits_autoplay: Cell::new(spec.autoplay && !prefers_reduced_motion()),
             links: RefCell::default(),
+            planner: RefCell::default(),
             subject: RefCell::default(),
             link_index: Cell::new(None),
             cue: RefCell::new(None),
@@ -125,12 +121,10 @@ impl Controller {
             _subscription: run.subscribe(UpdateRate::ClusterRedraw, weak_callback(weak_self, Self::on_run_change)),
             run,
             spec,
-            listings,
             selection: Cell::new(None),
+            mentioned_mon: Cell::new(None),
             lang,
-        });
-        controller.open_at(controller.spec.from);
-        controller
+        })
     }
 
     /// Returns the range that the figure plays. It is rebuilt after every action.
@@ -138,7 +132,7 @@ impl Controller {
         let mut cache = self.cached_clip.borrow_mut();
         let version = script_version(&self.run);
         if cache.version.is_some_and(|cached_version| cached_version != version) {
-            cache.clip = Rc::new(self.run.with_player(|player| Clip::new(&self.spec, player)));
+            cache.clip = Rc::new(self.run.phases(|phases, player| Clip::new(&self.spec, player, phases)));
             cache.version = Some(version);
         }
         cache.clip.clone()
@@ -157,9 +151,33 @@ impl Controller {
     }
 
     /// Returns the cue of the last link, unless a button or the API has changed the run since.
-    fn cue(&self) -> Option<Rc<Cue>> {
+    pub(crate) fn cue(&self) -> Option<Rc<Cue>> {
         let (version, cue) = self.cue.borrow().clone()?;
         (version == script_version(&self.run)).then_some(cue)
+    }
+
+    /// Returns the call that the last link names.
+    pub(crate) fn linked_call(&self) -> Option<calls::Call> {
+        self.cue()?.call
+    }
+
+    pub(crate) fn first_call_target(&self) -> Option<CallTarget> {
+        self.planner.borrow().first_call_target()
+    }
+
+    /// Whether the figure shows its original scenario at `from`.
+    pub(crate) fn is_at_opening(&self) -> bool {
+        self.is_unmodified() && self.run.now() == self.spec.from
+    }
+
+    pub(crate) fn mentioned_mon(&self) -> Option<MonId> {
+        self.mentioned_mon.get()
+    }
+
+    pub(crate) fn set_mentioned_mon(&self, mon: Option<MonId>) {
+        if self.mentioned_mon.replace(mon) != mon {
+            self.run.refresh();
+        }
     }
 
     /// Returns the index of the link whose run the figure is showing, unless the reader has scrubbed past its end.
@@ -181,6 +199,7 @@ impl Controller {
 
         let has_changed = previous_links != links;
         if has_changed {
+            self.planner.replace(Planner::new(&self.spec, links));
             self.subject.take();
             self.run.refresh();
         }
@@ -193,13 +212,13 @@ impl Controller {
             // Autoplay itself moves the clock and follows links.
             self.is_unmodified() || self.cue().is_some()
         } else {
-            self.is_unmodified() && self.run.now() == self.spec.from
+            self.is_at_opening()
         };
         if self.has_reader_acted() || !is_untouched {
             return None;
         }
 
-        let find = || Subject::find(&self.spec, &self.links.borrow(), self.listings).map(Rc::new);
+        let find = || Subject::find(&self.spec, &self.links.borrow()).map(Rc::new);
         self.subject.borrow().get_or_init(find).clone()
     }
 
@@ -258,8 +277,9 @@ impl Controller {
         self.seek(at);
     }
 
-    pub(crate) fn selected_decision(&self) -> Option<EventId> {
-        self.selection.get()?.decision(&self.run)
+    pub(crate) fn selected_decision(&self) -> Option<(MonId, EventId)> {
+        let followed = self.selection.get()?;
+        Some((followed.mon, followed.decision(&self.run)?))
     }
 
     /// Pauses right after a decision. Returns `false` if it is after the clip. An earlier one extends the clip, because
@@ -272,11 +292,12 @@ impl Controller {
         }
 
         if decision.at < clip.start() {
-            let extended_clip = self.run.with_player(|player| clip.starting_at(player, decision.at));
+            let extended_clip = self.run.phases(|phases, player| clip.starting_at(player, phases, decision.at));
             self.cached_clip.borrow_mut().clip = Rc::new(extended_clip);
         }
         self.run.go_to_decision(decision);
-        self.select(Some(decision.id));
+        self.selection.set(Followed::event(&self.run, decision.id));
+        self.run.refresh();
         true
     }
 
@@ -284,7 +305,8 @@ impl Controller {
     pub(crate) fn replay(&self) {
         self.pause();
         self.link_index.set(None);
-        self.load(self.spec.scenario.clone(), self.spec.from);
+        let opening = self.planner.borrow_mut().opening(&self.spec);
+        self.restore(&opening);
         self.play_next();
     }
 
@@ -343,32 +365,39 @@ impl Controller {
 
     fn play_link(&self, index: usize, playback: Playback) {
         self.stop();
+        let plan = self.planner.borrow_mut().plan(&self.spec, index, &|| Rc::new(self.position()));
         self.cue.take();
         self.link_index.set(Some(index));
-        match self.prepare_link(index) {
-            Ok(()) => self.start(playback),
+        match plan {
+            Ok(plan) => {
+                self.prepare_link(plan);
+                self.start(playback);
+            }
             Err(error) => self.show_errors(vec![error]),
         }
     }
 
-    /// Brings the run to the start of the link at `index`, with its actions applied, and stores its cue.
-    fn prepare_link(&self, index: usize) -> Result<(), DocError> {
-        let mut cue = self.run.with_player(|player| Cue::new(&self.spec, &self.links.borrow(), index, player))?;
+    /// Returns a copy of the run, from which a link can be planned.
+    fn position(&self) -> RunPosition {
+        let call = self.linked_call().filter(|call| call.decision.at == self.run.now());
+        self.run.phases(|phases, player| RunPosition { player: player.clone(), phases: phases.clone(), call })
+    }
 
+    /// Brings the run to the start of a link, with its actions applied, and stores its cue.
+    fn prepare_link(&self, Plan { start, cue, end }: Plan) {
         // Each change below notifies the components, which would otherwise compute a clip for every passing state.
         self.cached_clip.replace(CachedClip { version: None, clip: Rc::new(cue.clip.clone()) });
-        if let Some((scenario, at)) = cue.restore.take() {
-            self.load(scenario, at);
+        if let Some(start) = start {
+            self.restore(&start);
         }
-        let result = self.apply(&cue.actions);
+        self.run.apply_planned(&cue.actions, end.phases.clone());
         if self.run.now() != cue.start {
             self.seek(cue.start);
         }
 
         let version = script_version(&self.run);
         self.cached_clip.borrow_mut().version = Some(version);
-        self.cue.replace(Some((version, Rc::new(cue))));
-        result
+        self.cue.replace(Some((version, cue)));
     }
 
     fn apply(&self, actions: &[Action]) -> Result<(), DocError> {
@@ -388,29 +417,8 @@ impl Controller {
         self.run.with_player(|player| clip.reading_time_ms(player, self.lang))
     }
 
-    fn load(&self, scenario: Scenario, at: Time) {
-        self.run.load(scenario);
-        self.open_at(at);
-    }
-
-    fn open_at(&self, at: Time) {
-        self.seek(at);
-        if at == self.spec.from {
-            self.select_latest_call();
-        }
-    }
-
-    fn select_latest_call(&self) {
-        if let Some(code) = self.spec.code()
-            && let Some(listings) = self.listings
-        {
-            self.select(self.run.with_player(|player| code.latest_call(listings, player)));
-        }
-    }
-
-    fn select(&self, decision: Option<EventId>) {
-        self.selection.set(decision.and_then(|decision| Followed::event(&self.run, decision)));
-        self.run.refresh();
+    fn restore(&self, position: &RunPosition) {
+        self.run.restore(position.player.clone(), position.phases.clone());
     }
 
     /// Seeks synchronously, unlike `RunHandle::go_to`, so that the caller can apply an action at the new time
@@ -435,7 +443,7 @@ impl Controller {
             // The whole scenario may have many elections that its author wants to show.
             TimeLapse::default()
         } else {
-            self.run.with_player(|player| clip.time_lapse(player, end, self.lang))
+            self.run.phases(|phases, player| clip.time_lapse(player, phases, end, self.lang))
         };
 
         self.run.set_time_lapse(time_lapse);
@@ -495,8 +503,9 @@ impl Controller {
                 self.on_error.emit(error.clone());
             }
         }
-        if cue.is_some() || is_unmodified {
-            self.select_latest_call();
+        // Playback has also run the later events of the same instant.
+        if let Some(call) = cue.as_ref().and_then(|cue| cue.call) {
+            self.run.go_to_decision(&call.decision);
         }
 
         let repeat = match playback {

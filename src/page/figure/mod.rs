@@ -6,6 +6,7 @@ mod controller;
 mod links;
 mod print;
 mod scrubber;
+mod view;
 
 use std::rc::Rc;
 
@@ -17,7 +18,6 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::{VisibilityObserver, icon, use_element};
-use super::sequence::{ColumnHighlight, SequenceDiagram};
 use super::stage::canvas::read_palette;
 use super::stage::ring::Ring;
 use super::stage::verdict::rules_notice;
@@ -29,6 +29,7 @@ pub(super) use controller::Controller;
 pub(super) use links::ProseLinks;
 use print::{Part, Printed};
 use scrubber::Scrubber;
+use view::View;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct FigureProps {
@@ -36,7 +37,6 @@ pub(super) struct FigureProps {
     pub links: Rc<ProseLinks>,
     /// The cluster view, or `None` if the figure shows the sequence diagram.
     pub ring: Option<Ring>,
-    pub column: ColumnHighlight,
     /// The URL of the full page, if there is one.
     pub page_url: Option<String>,
 }
@@ -47,7 +47,7 @@ struct ControllerProps {
 }
 
 #[component]
-pub(super) fn Figure(FigureProps { controller, links, ring, column, page_url }: &FigureProps) -> Html {
+pub(super) fn Figure(FigureProps { controller, links, ring, page_url }: &FigureProps) -> Html {
     let root = use_node_ref();
     let rerender = use_force_update();
     use_visibility(&root, controller, &rerender);
@@ -79,11 +79,7 @@ pub(super) fn Figure(FigureProps { controller, links, ring, column, page_url }: 
                     <Printed {controller} part={Part::Clock} />
                     <Clock {controller} />
                     <Printed {controller} part={Part::View} />
-                    if let Some(ring) = ring {
-                        <div class="ring">{ Html::VRef(ring.element().clone().into()) }</div>
-                    } else {
-                        <SequenceDiagram run={run.clone()} {lang} highlight={column.clone()} />
-                    }
+                    <View {controller} ring={ring.clone()} />
                 </div>
                 { rules_notice(run, lang) }
                 <Printed {controller} part={Part::Caption} />
@@ -92,8 +88,8 @@ pub(super) fn Figure(FigureProps { controller, links, ring, column, page_url }: 
                 if !controller.spec.actions.is_empty() {
                     <Actions {controller} />
                 }
-                if let Some((code, listings)) = controller.spec.code().zip(controller.listings) {
-                    <Code {controller} code={code.clone()} {listings} />
+                if let Some(code) = controller.spec.code() {
+                    <Code {controller} {code} />
                 }
                 { full_page_link }
             </figure>

@@ -4,7 +4,6 @@ use monscope_core::mon::{Branch, MonId};
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::sim::{Event, EventId};
 use monscope_core::text::Phrase;
-use monscope_core::view::code::Listings;
 use yew::prelude::*;
 
 use super::PanelEntry;
@@ -112,7 +111,7 @@ fn CodeView() -> Html {
                 }
             </div>
             if !is_up { <p class="dim">{ Phrase::CodeDown.with("mon", page.full_name(mon)).text(lang) }</p> }
-            <DecisionView run={run.clone()} {mon} {event} {lang} listings={Listings::embedded()} {on_story} />
+            <DecisionView run={run.clone()} {mon} {event} {lang} {on_story} />
             if let Some(decision) = decision {
                 <p class="code-links">
                     if page.parts.has(Panel::Why) {

@@ -1,11 +1,11 @@
 //! The sequence diagram of the current election. Its highlighted row follows playback.
 
-mod highlight;
-
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use monscope_core::mon::Time;
+use monscope_core::mon::{MonId, Time};
+use monscope_core::player::phases::PhaseKind;
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::Shape;
@@ -18,8 +18,6 @@ use super::browser::host::scroll_down_by;
 use super::browser::{SizeObserver, has_coarse_pointer, rendered_scale, use_element};
 use super::stage::canvas::{measure_text_scale, read_palette};
 use super::state::{RunHandle, use_run};
-pub(super) use highlight::ColumnHighlight;
-use highlight::use_highlighted_monitor;
 
 /// Returns the diagram of the election in progress, or else of the latest election.
 pub(super) fn current_sequence(run: &RunHandle) -> Sequence {
@@ -61,7 +59,10 @@ pub(super) struct SequenceProps {
     pub run: RunHandle,
     pub lang: Lang,
     #[prop_or_default]
-    pub highlight: Option<ColumnHighlight>,
+    pub highlighted_mon: Option<MonId>,
+    /// A phase, and the period in which to look for it. If one row summarizes its messages, that row starts expanded.
+    #[prop_or_default]
+    pub opened_phase: Option<(PhaseKind, RangeInclusive<Time>)>,
     /// Receives the event of a selected row, after the clock has moved to it.
     #[prop_or_default]
     pub on_select: Callback<EventId>,
@@ -75,7 +76,8 @@ pub(super) fn SequenceDiagram(props: &SequenceProps) -> Html {
     let (width, text_scale) = use_measurements(&node);
     let sequence = use_current_sequence(run);
     let is_touch = *use_memo((), |()| has_coarse_pointer());
-    let expanded_events = use_state(BTreeSet::new);
+    let opened_row = props.opened_phase.as_ref().and_then(|(kind, period)| sequence.group_row(*kind, period));
+    let expanded_events = use_expanded_events(opened_row);
     let options =
         SequenceOptions { width, text_scale, lang, is_touch, expanded_rows: Some((*expanded_events).clone()) };
     let drawing = use_memo((SharedSequence(sequence.clone()), options), |(SharedSequence(sequence), options)| {
@@ -85,10 +87,9 @@ pub(super) fn SequenceDiagram(props: &SequenceProps) -> Html {
     let row_areas = &drawing.layout.areas;
     let (current_area_index, last_click) = use_current_area(run, &sequence, row_areas);
     use_element(&node, (current_area_index, drawing.layout.size), |scroller: Element| reveal_current_row(&scroller));
-    let highlighted_monitor = use_highlighted_monitor(props.highlight.clone());
 
     let render_highlight = |view_box: &str| {
-        let shapes = drawing.layout.column_highlight(highlighted_monitor?)?;
+        let shapes = drawing.layout.column_highlight(props.highlighted_mon?)?;
         Some(html! { <div class="sequence-highlight">{ render_svg(&shapes, view_box) }</div> })
     };
     let (diagram_width, _) = drawing.layout.size;
@@ -127,6 +128,15 @@ fn use_current_sequence(run: &RunHandle) -> Rc<Sequence> {
         (revision.loads, revision.history, run.phases(SequenceRounds::current))
     });
     use_memo(cache_key, |_| current_sequence(run))
+}
+
+/// Returns the events that identify the expanded rows. When `opened_row` changes, it becomes the only one.
+#[hook]
+fn use_expanded_events(opened_row: Option<u32>) -> UseStateHandle<BTreeSet<u32>> {
+    let expanded_events = use_state_eq(BTreeSet::new);
+    let setter = expanded_events.setter();
+    use_effect_with(opened_row, move |opened_row| setter.set(opened_row.iter().copied().collect()));
+    expanded_events
 }
 
 /// The number of loaded scenarios, and the moment that the run is at or is seeking.

@@ -7,7 +7,6 @@ use monscope_core::scenario::Scenario;
 use monscope_core::sim::Event;
 use monscope_core::text::Phrase;
 use monscope_core::view::Direction;
-use monscope_core::view::code::Listings;
 use monscope_core::view::practice::{Practice, PracticeCommand, PracticeQuestion};
 use web_sys::Element;
 use yew::prelude::*;
@@ -99,8 +98,7 @@ fn render_section(
 fn render_feedback(page: &PageHandle, verdict: &Verdict, decision: &Event) -> Html {
     let code = html! {
         if let Some(mon) = decision.mon {
-            <DecisionView run={page.run.clone()} {mon} event={decision.id} lang={page.lang}
-                listings={Listings::embedded()} />
+            <DecisionView run={page.run.clone()} {mon} event={decision.id} lang={page.lang} />
         }
     };
     let folded_code = content::folded(page, Phrase::PracticeCode, code);

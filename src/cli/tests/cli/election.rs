@@ -91,11 +91,12 @@ fn each_figure_stops_on_a_function_that_takes_its_branch_and_that_its_section_na
             |name: &str| if name == "from" { Some(time.into()) } else { figure_attribute(&scenario, name) };
         let spec = FigureSpec::parse(&scenario, &get_attribute, &[]).expect("a valid figure");
         let (code, player) = (spec.code().expect("a code figure"), spec.new_player());
-        let event = code.latest_call(listings, &player).or(player.latest_decision(code.mon)).expect("a decision");
+        let call = code.target().and_then(|target| target.find_latest(&player, 0));
+        let event = call.map(|call| call.decision.id).or(player.latest_decision(code.mon)).expect("a decision");
         let functions = DecisionCode::new(listings, &player, event, Lang::En).expect("its code").functions;
         let shown = functions
             .iter()
-            .map(|root| root.call_stack(code.function.as_deref()).and_then(|mut it| it.pop()).unwrap_or(root))
+            .map(|root| root.call_stack(code.function).and_then(|mut it| it.pop()).unwrap_or(root))
             .find(|it| it.lines.iter().any(|line| line.is_taken && line.branches.iter().any(|it| it.id() == id)))
             .unwrap_or_else(|| panic!("{name}: the code does not show {id}"));
         assert!(section_text.contains(&format!("{}`", shown.name())), "{name}: no mention of {}", shown.name());

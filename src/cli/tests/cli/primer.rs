@@ -7,11 +7,13 @@
 //! - The `# Image:` line gives the time shown in the fallback image.
 
 use std::path::Path;
+use std::rc::Rc;
 use std::{fs, io};
 
 use monscope_core::figure::check::check_figure;
 use monscope_core::figure::cue::Cue;
 use monscope_core::figure::links::LinkAttributes;
+use monscope_core::figure::planner::Planner;
 use monscope_core::figure::spec::FigureSpec;
 use monscope_core::text::Lang;
 
@@ -150,13 +152,15 @@ fn the_example_in_the_readme_never_rewinds_and_ends_on_a_settled_cluster() {
 }
 
 /// Asserts that each step's claims hold, and that it starts no earlier than the previous one stops. Returns the last.
-fn assert_no_rewind(html: &str, scenario: &str) -> Cue {
+fn assert_no_rewind(html: &str, scenario: &str) -> Rc<Cue> {
     let tags: Vec<_> = find_tags(html, "a").into_iter().filter(|tag| LinkAttributes::read(tag).is_step()).collect();
     let links: Vec<_> = tags.iter().map(|tag| LinkAttributes::read(tag)).collect();
     let spec = FigureSpec::parse(scenario, &find_tags(html, "mon-figure")[0], &links).expect("a valid figure");
-    let mut previous: Option<Cue> = None;
+    let mut planner = Planner::new(&spec, &links);
+    let opening = planner.opening(&spec);
+    let mut previous: Option<Rc<Cue>> = None;
     for (index, tag) in tags.iter().enumerate() {
-        let cue = Cue::new(&spec, &links, index, &spec.new_player()).expect("a valid step");
+        let cue = planner.plan(&spec, index, &|| opening.clone()).expect("a valid step").cue;
         let earliest = previous.filter(|_| tag("data-reset").is_none()).map_or(spec.from, |step| step.stop);
         assert!(cue.start >= earliest, "{:?} rewinds from {earliest:?} to {:?}", links[index], cue.start);
         assert_eq!(cue.false_claims, []);

@@ -5,26 +5,19 @@ use crate::figure::subject::Subject;
 use crate::player::phases::PhaseKind;
 use crate::player::phases::clock::PhaseClock;
 use crate::player::phases::time_lapse::TimeLapse;
-use crate::view::code::Listings;
 
-const STEPS: Attributes<'_> = &[("steps", ""), ("from", "10s")];
-const KILL_A: Attributes<'_> = &[("data-do", "kill a")];
 const FRAME_MS: u64 = 20;
-
-fn parse(text: &str, attributes: Attributes<'_>, links: &[Attributes<'_>]) -> (FigureSpec, Vec<LinkAttributes>) {
-    let links = read_links(links);
-    (FigureSpec::parse(text, &|name| find_attribute(attributes, name), &links).expect("a valid figure"), links)
-}
 
 /// Plays the last step as the page does. Returns the phase and the caption of each frame.
 fn play_step(text: &str, links: &[Attributes<'_>], is_limited: bool) -> Vec<(PhaseKind, String)> {
     let (spec, links) = parse(text, STEPS, links);
     let mut player = spec.new_player();
-    let cue = click(&spec, &links, links.len() - 1, &mut player).expect("a valid step");
+    let cue = click(&spec, &links, links.len() - 1, &mut player).expect("a valid step").cue;
     let final_moment = (player.now(), player.world().last_event());
     player.seek(cue.start);
     let (mut clock, mut phases, mut frames) = (PhaseClock::default(), Phases::new(&player), Vec::new());
-    clock.time_lapse = if is_limited { cue.clip.time_lapse(&player, cue.stop, Lang::En) } else { TimeLapse::default() };
+    clock.time_lapse =
+        if is_limited { cue.clip.time_lapse(&player, &phases, cue.stop, Lang::En) } else { TimeLapse::default() };
     while player.now() < cue.stop {
         player.pause_at(Some(cue.stop));
         phases.update(&player);
@@ -91,7 +84,7 @@ fn steps_show_the_notes_that_follow_their_actions() {
     let note = |text, attributes, stop| {
         let (spec, links) = parse(text, attributes, &[&[("data-do", "kill a"), ("data-play", stop)]]);
         let mut player = spec.new_player();
-        let clip = click(&spec, &links, 0, &mut player).expect("a valid link").clip;
+        let clip = click(&spec, &links, 0, &mut player).expect("a valid link").cue.clip.clone();
         let note = clip.note(&player, Lang::En).map(str::to_owned);
         player.apply(Action::Kill(vec![MonId(1)])).expect("a valid action");
         assert_eq!(clip.note_times(&player), [], "the reader has acted");
@@ -115,8 +108,8 @@ fn a_call_is_found_long_after_it_happened() {
         let (spec, links) = parse(text, &attributes, &[KILL_A, &[("data-play", "10m")]]);
         let mut player = spec.new_player();
         click(&spec, &links, 1, &mut player).expect("a valid step");
-        let code = spec.code().expect("a code figure");
-        assert!(code.is_called_since(Listings::embedded(), &spec.new_player(), &player), "{text}");
+        let target = spec.code().and_then(|code| code.target()).expect("a function");
+        assert!(target.is_called_since(&spec.new_player(), &player), "{text}");
     }
 }
 
@@ -124,7 +117,7 @@ fn a_call_is_found_long_after_it_happened() {
 fn paper_shows_the_first_result_that_is_not_a_healthy_cluster() {
     let leader = |text, attributes, links: &[Attributes<'_>]| {
         let (spec, links) = parse(text, attributes, links);
-        Subject::find(&spec, &links, Some(Listings::embedded())).map(|subject| subject.player.snapshot().leader)
+        Subject::find(&spec, &links).map(|subject| subject.player.snapshot().leader)
     };
     let (commit, kill_b): (Attributes<'_>, Attributes<'_>) = (&[("data-do", "commit 1")], &[("data-do", "kill b")]);
     assert_eq!(leader("monitors 3", STEPS, &[&[("data-reset", "")], commit, KILL_A, kill_b]), Some(Some(1)));

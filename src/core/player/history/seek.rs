@@ -54,6 +54,24 @@ impl Player {
         true
     }
 
+    /// Returns a copy that keeps only as many past events as a seek would restore. Unlike a clone, it does not get
+    /// slower as the trace grows.
+    pub(crate) fn copy_with_recent_events(&self) -> Self {
+        let last_omitted_id = self.world.last_event().saturating_sub(RESTORED_EVENTS_BEFORE);
+        Self {
+            scenario: self.scenario.clone(),
+            timeline: self.timeline.clone(),
+            world: self.world.clone(),
+            trace: self.trace.copy_after(last_omitted_id),
+            history: self.history.clone(),
+            leader_history: self.leader_history.clone(),
+            stop_conditions: self.stop_conditions.clone(),
+            abandoned_run: None,
+            expectations: self.expectations.clone(),
+            ..*self
+        }
+    }
+
     /// Takes steps until the event `event_id` has occurred, or the run cannot advance.
     fn advance_to_event(&mut self, event_id: u32) {
         while self.world.last_event() < event_id {

@@ -140,6 +140,20 @@ impl Phases {
         phases
     }
 
+    /// Like [`Self::update`], but does the outstanding work on the lookahead at once instead of in slices.
+    pub(crate) fn look_ahead_fully(&mut self, player: &Player) {
+        // The first update notices a changed script, and lowers the limit to one slice.
+        self.update(player);
+        self.lookahead_events = MAX_LOOKAHEAD_EVENTS;
+        self.update(player);
+    }
+
+    /// Gives the result of [`Self::analyzed`], but reuses what is known about the run.
+    pub(crate) fn complete(&mut self, player: &Player) {
+        self.look_ahead_fully(player);
+        self.episodes.complete(player, 0);
+    }
+
     fn with_followed_mon(
         player: &Player,
         followed_mon: Option<MonId>,

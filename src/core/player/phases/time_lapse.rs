@@ -49,8 +49,8 @@ pub struct TimeLapse(Vec<Period>);
 impl TimeLapse {
     /// Plans a playback from the position of `player` that takes about `limit_us` at most. It pauses at each of the
     /// `stops`, and ends at the last.
-    pub(crate) fn new(player: &Player, stops: &[Time], limit_us: u64) -> Self {
-        let usual_periods = list_periods(player, stops);
+    pub(crate) fn new(player: &Player, phases: &Phases, stops: &[Time], limit_us: u64) -> Self {
+        let usual_periods = list_periods(player, phases.clone(), stops);
         if total_us(&usual_periods, &|_| true) <= limit_us {
             return Self::default();
         }
@@ -140,9 +140,9 @@ fn fit(periods: &mut [Period], is_selected: &dyn Fn(&Period) -> bool, limit_us: 
 }
 
 /// Divides the playback into periods with their usual screen time.
-fn list_periods(player: &Player, stops: &[Time]) -> Vec<Period> {
-    let mut phases = Phases::new(player);
-    let mut player = player.clone();
+fn list_periods(player: &Player, mut phases: Phases, stops: &[Time]) -> Vec<Period> {
+    phases.look_ahead_fully(player);
+    let mut player = player.copy_with_recent_events();
     let event_limit = player.world.last_event().saturating_add(MAX_EVENTS);
     let action_limit = player.applied_action_count() + MAX_ANALYZED_ACTIONS;
 

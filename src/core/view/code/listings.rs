@@ -21,7 +21,7 @@ use crate::mon::{Branch, Edition, ElectionRule, RulesOff};
 pub struct Listings(Vec<(Edition, CodeFunction)>);
 
 impl Listings {
-    /// Returns the listings that are compiled in. A figure fetches them instead, and calls [`Self::parse`].
+    /// Returns the listings of `listings.txt`.
     pub fn embedded() -> &'static Self {
         static LISTINGS: LazyLock<Listings> = LazyLock::new(|| Listings::parse(include_str!("listings.txt")));
         &LISTINGS

@@ -70,7 +70,7 @@ pub struct CodeFunction {
 impl CodeFunction {
     /// Returns the name without the class and the parameter.
     pub fn name(&self) -> &str {
-        self.signature.split('(').next().and_then(|path| path.rsplit(':').next()).unwrap_or_default()
+        function_name(&self.signature)
     }
 
     pub fn branches(&self) -> impl Iterator<Item = Branch> {
@@ -126,6 +126,11 @@ impl CodeFunction {
         });
         Self { signature: list.procedure.ceph_function().into(), is_pseudocode: false, lines: lines.collect() }
     }
+}
+
+/// Returns the name in a signature such as `Elector::defer(who)`.
+pub(crate) fn function_name(signature: &str) -> &str {
+    signature.split('(').next().and_then(|path| path.rsplit(':').next()).unwrap_or_default()
 }
 
 /// How a monitor handled one input.

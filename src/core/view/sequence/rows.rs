@@ -1,6 +1,7 @@
 //! The content of a diagram, independent of its width and language.
 
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 use crate::mon::{Kind, MonId, RulesOff, Span, State, Time, Timer};
 use crate::player::Player;
@@ -166,6 +167,13 @@ impl Row {
 impl Sequence {
     pub const fn is_empty(&self) -> bool {
         self.rows.is_empty()
+    }
+
+    /// Returns the event that identifies the row which summarizes the messages of the last such phase in `period`.
+    /// Only the probes and the recovery have such a row.
+    pub fn group_row(&self, kind: PhaseKind, period: &RangeInclusive<Time>) -> Option<u32> {
+        let summarizes_phase = |row: &&Row| matches!(row.content, RowContent::Group(..)) && row.phase == Some(kind);
+        self.rows.iter().filter(summarizes_phase).rfind(|row| period.contains(&row.at)).map(|row| row.event.get())
     }
 
     /// Returns the index of the row that corresponds to the current playback position.

@@ -379,7 +379,23 @@ impl RunHandle {
     /// Loads a scenario at its start.
     pub(crate) fn load(&self, scenario: Scenario) {
         self.set_scenario(scenario);
-        self.0.after_load();
+        self.0.after_load(None);
+    }
+
+    /// Replaces a figure's run with a copy that was kept together with its phases.
+    pub(crate) fn restore(&self, player: Player, phases: Phases) {
+        *self.player_mut() = player;
+        self.0.after_load(Some(phases));
+    }
+
+    /// Applies actions that have been tried on a copy of this run, and adopts the `phases` of that copy.
+    pub(crate) fn apply_planned(&self, actions: &[Action], phases: Phases) {
+        for action in actions {
+            // The copy has accepted the action.
+            let _ = self.player_mut().apply(action.clone());
+        }
+        self.0.phases.replace(Some(phases));
+        self.0.after_edit();
     }
 
     /// Loads a scenario at a later time, without drawing its start.
@@ -389,7 +405,7 @@ impl RunHandle {
         if !has_arrived {
             RunState::start_background_seek(&self.0, at, None);
         }
-        self.0.after_load();
+        self.0.after_load(None);
         reschedule_frames(&self.0);
     }
 
@@ -441,9 +457,10 @@ impl RunState {
         answer
     }
 
-    fn after_load(&self) {
+    /// `phases` are those of the new run, if they are known.
+    fn after_load(&self, phases: Option<Phases>) {
         self.cached_scene.take();
-        self.phases.take();
+        self.phases.replace(phases);
         self.update_revision(|revision| revision.loads += 1);
         self.after_seek();
     }

@@ -1,0 +1,212 @@
+//! Finds the decisions in which a monitor calls one of Ceph's functions.
+
+use super::claim::seconds;
+use super::spec::attribute_error;
+use crate::mon::branches::Procedure;
+use crate::mon::{Edition, MonId, Span, Time};
+use crate::player::Player;
+use crate::scenario::Scenario;
+use crate::scenario::links::page_options::parse_monitor;
+use crate::scenario::syntax::{DocError, Position};
+use crate::sim::{Event, EventId};
+use crate::text::{Lang, LocalizedText, Phrase};
+use crate::view::code::{CodeFunction, DecisionCode, Listings, function_name};
+
+/// Limits the search for a function, because each decision has to be simulated again.
+const MAX_SEARCHED_DECISIONS: usize = 512;
+
+/// The Paxos functions that begin and end an election. They have no listing, so the code view shows their branches.
+const PAXOS_FUNCTIONS: [Procedure; 6] = [
+    Procedure::LeaseTimer,
+    Procedure::LeaseAckTimer,
+    Procedure::LeaderInit,
+    Procedure::Collect,
+    Procedure::HandleCollect,
+    Procedure::HandleLast,
+];
+
+/// A function on a monitor, such as `defer on c`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CallTarget {
+    pub function: &'static str,
+    pub mon: MonId,
+}
+
+/// One call of a function.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Call {
+    pub target: CallTarget,
+    /// The input that the monitor was handling.
+    pub decision: Event,
+    /// The call's index among those of the decision, in the order in which they began.
+    order: usize,
+}
+
+/// Where the search for a call begins.
+#[derive(Clone, Copy)]
+pub(super) enum SearchStart {
+    /// At this time, including the events that occur at it.
+    At(Time),
+    AfterEvent(EventId),
+    /// After this call, which includes the rest of its decision.
+    AfterCall(Call),
+}
+
+/// Returns the functions that a figure can name.
+pub(super) fn function_names(edition: Edition) -> Vec<&'static str> {
+    let listed_names = Listings::embedded().functions(edition).map(CodeFunction::name);
+    let paxos_names = PAXOS_FUNCTIONS.map(|procedure| function_name(procedure.ceph_function()));
+    listed_names.chain(paxos_names).collect()
+}
+
+/// Reads a function's name. As in `Elector::defer()`, it may have a class and parentheses.
+pub(super) fn parse_function(attribute: &str, text: &str, edition: Edition) -> Result<&'static str, DocError> {
+    let name = function_name(text.trim());
+    let known_names = function_names(edition);
+    if let Some(known_name) = known_names.iter().find(|known_name| **known_name == name) {
+        return Ok(known_name);
+    }
+
+    let error = DocError::unknown(Position::NOWHERE, Phrase::FigureFunction, name, &known_names);
+    if error.message.contains(Phrase::DocUnknownNear) {
+        return Err(error.with_path(attribute.to_owned()));
+    }
+    // An author reads Ceph's source, which has many more functions, so even a long list helps.
+    let message =
+        Phrase::FigureKnownFunctions.with("error", error.message.clone()).with("known", known_names.join(", "));
+    Err(attribute_error(attribute, message))
+}
+
+impl CallTarget {
+    pub(super) fn parse(function: &str, mon: &str, scenario: &Scenario) -> Result<Self, DocError> {
+        let function = parse_function("data-play", function, scenario.edition)?;
+        let mon = parse_monitor(mon).and_then(|monitor| monitor.find(scenario));
+        Ok(Self { function, mon: mon.map_err(|error| error.with_path("data-play".into()))? })
+    }
+
+    /// Returns the first call from `start` on.
+    pub(super) fn find(self, player: &Player, start: SearchStart) -> Option<Call> {
+        if let SearchStart::AfterCall(previous) = start
+            && previous.target.mon == self.mon
+            && let Some(call) = self.call_in(player, previous.decision)
+            && call.order > previous.order
+        {
+            return Some(call);
+        }
+
+        let mut player = player.copy_with_recent_events();
+        let mut last_event = match start {
+            SearchStart::At(Time::ZERO) => {
+                player.restart();
+                None
+            }
+            SearchStart::At(time) => {
+                player.seek(time.just_before());
+                None
+            }
+            SearchStart::AfterEvent(event) => Some(event),
+            SearchStart::AfterCall(call) => Some(call.decision.id),
+        };
+        for _ in 0..MAX_SEARCHED_DECISIONS {
+            let decision = player.decision_after(self.mon, last_event)?;
+            player.advance_to(decision.at);
+            if let Some(call) = self.call_in(&player, decision) {
+                return Some(call);
+            }
+            last_event = Some(decision.id);
+        }
+        None
+    }
+
+    /// Returns the last call up to the position of `player`, unless that is before the event `first_event`.
+    pub fn find_latest(self, player: &Player, first_event: u32) -> Option<Call> {
+        let mut decision = player.decision_before(self.mon, None)?;
+        for _ in 0..MAX_SEARCHED_DECISIONS {
+            if decision.id.get() < first_event {
+                break;
+            }
+            if let Some(call) = self.call_in(player, decision) {
+                return Some(call);
+            }
+            decision = player.decision_before(self.mon, Some(decision.id))?;
+        }
+        None
+    }
+
+    /// Returns whether there has been a call since `start`, an earlier position of the run.
+    pub(super) fn is_called_since(self, start: &Player, player: &Player) -> bool {
+        self.find_latest(player, start.world().last_event() + 1).is_some()
+    }
+
+    fn call_in(self, player: &Player, decision: Event) -> Option<Call> {
+        let code = DecisionCode::new(Listings::embedded(), player, decision.id, Lang::En)?;
+        let mut names = Vec::new();
+        for function in &code.functions {
+            add_called_names(function, &mut names);
+        }
+
+        let order = names.iter().position(|name| *name == self.function)?;
+        Some(Call { target: self, decision, order })
+    }
+
+    /// Explains that there is no call from `start` on, which is at the time `at`, and names the monitors that have one.
+    /// `passed_call` is a call that the link would have shown if it came earlier in the text.
+    pub(super) fn missing_call_error(
+        self,
+        player: &Player,
+        start: SearchStart,
+        at: Time,
+        passed_call: Option<Call>,
+    ) -> DocError {
+        let other_mons = player.world().monitors().iter().map(|monitor| monitor.id).filter(|mon| *mon != self.mon);
+        let callers = other_mons.filter(|mon| Self { mon: *mon, ..self }.find(player, start).is_some());
+        let caller_names: Vec<String> = callers.map(|mon| full_name(player, mon)).collect();
+        let callers_text: LocalizedText = if caller_names.is_empty() {
+            Phrase::FigureNoCallers.into()
+        } else {
+            Phrase::FigureCallers.with("mons", caller_names.join(", "))
+        };
+
+        let mut message = Phrase::FigureNoNextCall
+            .with("mon", full_name(player, self.mon))
+            .with("function", self.function)
+            .with("time", rounded_seconds(at))
+            .with("callers", callers_text);
+        if let Some(call) = passed_call {
+            message = Phrase::FigureCallPassed.with("error", message).with("time", rounded_seconds(call.decision.at));
+        }
+        attribute_error("data-play", message)
+    }
+}
+
+impl Call {
+    /// Says which call this is, so that an author can verify it without a browser.
+    pub(super) fn describe(&self, player: &Player, lang: Lang) -> String {
+        let text = Phrase::FigureCall
+            .with("mon", full_name(player, self.target.mon))
+            .with("function", self.target.function)
+            .with("time", rounded_seconds(self.decision.at));
+        text.text(lang)
+    }
+}
+
+/// Adds the names of `function` and of everything that it called, if it ran.
+fn add_called_names<'a>(function: &'a CodeFunction, names: &mut Vec<&'a str>) {
+    if !function.lines.iter().any(|line| line.is_reached) {
+        return;
+    }
+
+    names.push(function.name());
+    for callee in function.lines.iter().filter_map(|line| line.callee.as_ref()) {
+        add_called_names(callee, names);
+    }
+}
+
+fn full_name(player: &Player, mon: MonId) -> String {
+    ["mon.", &player.scenario().monitors[mon.index()].name].concat()
+}
+
+/// Formats a time to the millisecond, as the figure's clock does.
+fn rounded_seconds(at: Time) -> String {
+    seconds(at.round_down(Span::from_ms(1)).since(Time::ZERO))
+}
