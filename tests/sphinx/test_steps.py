@@ -48,6 +48,28 @@ class Steps(FigureDocumentation):
         ):
             self.assertIn(part, html)
 
+    def test_roles_can_play_to_a_call_and_a_missing_call_warns(self) -> None:
+        self.write("index", """
+            :mon-do:`Defer <failover: kill a; play Elector::defer on c; expect state c electing>`
+            :mon-play:`victory on b`
+
+            :mon-play:`Accept <handle_victory on b>`
+
+            .. mon-figure::
+               :name: failover
+               :steps:
+               :view: code
+
+               monitors 3
+        """)
+        html = self.html("index.rst:4: WARNING")
+        self.assertIn("it is called by mon.c", self.complaints.getvalue())
+        for part in (
+            '<a data-do="kill a" data-expect="state c electing" data-play="Elector::defer on c" href="#failover">',
+            '<a data-play="victory on b" href="#failover">victory on b</a>',
+        ):
+            self.assertIn(part, html)
+
     def test_false_claims_always_warn_and_probable_mistakes_only_with_steps(self) -> None:
         self.write("index", MISTAKES.format(steps="true"))
         self.write("other", "    :orphan:\n" + MISTAKES.format(steps="false"))

@@ -202,7 +202,10 @@ class LinkRole(ReferenceRole):
         self.attribute = attribute
 
     def run(self) -> tuple[list[nodes.Node], list[nodes.system_message]]:
-        figure, _, value = (" ".join(part.split()) for part in self.target.rpartition(":"))
+        # The `::` of a name such as `Elector::defer` does not end the figure's name.
+        *figure_parts, value = re.split("(?<!:):(?!:)", " ".join(self.target.split()))
+        figure = ":".join(figure_parts)
+        value = value.strip()
         title = self.title if self.has_explicit_title else value
         try:
             attributes = link_attributes(self.attribute, value)

@@ -109,6 +109,15 @@ def _monitor(value: str) -> str:
     return value.removeprefix("mon.")
 
 
+def _play_target(value: str) -> str:
+    if value[:1].isdigit():
+        return _time(value)
+    # Only `monscope check` knows the functions of an edition.
+    if re.fullmatch(r"\S+ on \S+", value):
+        return value
+    return one_of("a phase or `FUNCTION on MON`", value, PHASES)
+
+
 ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "seed": _seed,
     "t": _start_time,
@@ -137,26 +146,30 @@ FIGURE_ATTRIBUTES: dict[str, Callable[[str], str]] = {
 
 LINK_ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "data-do": _actions,
-    "data-play": lambda value: _time(value) if value[:1].isdigit() else one_of("a phase", value, PHASES),
+    "data-play": _play_target,
     "data-mon": _monitor,
 }
 
 
 def link_attributes(attribute: str, value: str) -> dict[str, str]:
-    """Reads a role's value. That of a step can start with ``reset;`` and end with ``; expect CONDITIONS``."""
+    """Reads a role's value. That of a step can have the clauses ``reset``, ``play …`` and ``expect …``."""
     if attribute == "data-mon":
         return {attribute: LINK_ATTRIBUTES[attribute](value)}
     attributes: dict[str, str] = {}
     actions: list[str] = []
     for index, clause in enumerate(_clauses(value)):
-        keyword, _, conditions = clause.partition(" ")
+        keyword, _, argument = clause.partition(" ")
         is_reset = clause.lower() == "reset"
         if keyword.lower() == "expect":
-            attributes["data-expect"] = f"{attributes.get('data-expect', '')}; {conditions}".strip("; ")
+            attributes["data-expect"] = f"{attributes.get('data-expect', '')}; {argument}".strip("; ")
         elif "data-expect" in attributes or (is_reset and index > 0):
             raise ValueError("put `reset` first and `expect` last, as in `reset; kill a; expect leader b`")
         elif is_reset:
             attributes["data-reset"] = ""
+        elif keyword.lower() == "play" and attribute == "data-do":
+            if "data-play" in attributes:
+                raise ValueError("a link can have only one `play` clause")
+            attributes["data-play"] = _play_target(argument)
         else:
             actions.append(clause)
     if actions or "data-reset" not in attributes:
