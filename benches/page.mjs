@@ -12,6 +12,7 @@ import { measureActions } from "./actions.mjs";
 import { measureChapter } from "./chapter.mjs";
 import { measureEditor } from "./editor.mjs";
 import { measureExperiments } from "./experiments.mjs";
+import { measureFigureLinks } from "./figure-links.mjs";
 import { measureLongLogs } from "./long-logs.mjs";
 import { measureSize } from "./size.mjs";
 import { CONNECTIONS, measureEmbeds, measureStartup } from "./startup.mjs";
@@ -123,6 +124,7 @@ const measurements = {
   chapter: () => measureChapter(browser, settings.scrollMs),
   "long logs": () => measureLongLogs(browser, settings.logMegabytes),
   experiments: () => measureExperiments(browser, server.origin, settings),
+  "figure links": () => measureFigureLinks(browser, server.origin, asked.smoke),
   actions: () => measureActions(browser, server.origin, asked.smoke),
   editor: () => measureEditor(browser, server.origin, asked.smoke ? 1 : 21),
   "first visit": (name) => measureStartup(browser, name, { runs }),

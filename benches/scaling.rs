@@ -7,7 +7,10 @@ use std::{env, fs};
 use divan::Bencher;
 use monscope_cli::Site;
 use monscope_core::editor::Draft;
+use monscope_core::figure::check::check_figure;
+use monscope_core::figure::links::LinkAttributes;
 use monscope_core::scenario::Scenario;
+use monscope_core::text::Lang;
 
 /// Makes this executable act as the CLI.
 const CLI_VARIABLE: &str = "MONSCOPE_BENCH_CLI";
@@ -73,6 +76,18 @@ fn slides_by_notes(bencher: Bencher<'_, '_>, note_count: usize) {
         let _ = writeln!(scenario, "note {}s \"Note {number}\"", 10 * number);
     }
     bench_command(bencher, "picture --steps slides", &scenario);
+}
+
+/// `monscope check` follows the links of a figure, which kill and restart its leader.
+#[divan::bench(args = [20, 200], sample_count = 5)]
+fn check_by_links(bencher: Bencher<'_, '_>, link_count: usize) {
+    let link = |index: usize| {
+        let action = if index.is_multiple_of(2) { "kill a" } else { "restart a" };
+        LinkAttributes::read(&|name| (name == "data-do").then(|| action.to_owned()))
+    };
+    let links: Vec<_> = (0..link_count / SIZE_DIVISOR).map(link).collect();
+    let get_attribute = |name: &str| (name == "steps").then(String::new);
+    bencher.bench_local(|| check_figure("monitors 5", &get_attribute, &links, Lang::En));
 }
 
 /// Pings multiply if a round trip takes more than a second.
