@@ -50,7 +50,7 @@ describe("the book", () => {
     test(`each figure of ${chapter}.md plays, and stops just after its branch`, () =>
       withPage({}, async (page) => {
         await open(page, chapter);
-        const elements = await page.page.locator("mon-figure").all();
+        const elements = await page.page.locator(".scenario mon-figure").all();
         assert.equal(elements.length, read(`${chapter}.md`).split("\n##").length - 1);
         for (const [index, { file, at_ms, branch, text }] of sample([...notes.entries()], 5, lang === "en" ? 0 : 2)) {
           const element = elements[index];
@@ -68,10 +68,27 @@ describe("the book", () => {
       }));
   }
 
+  for (const chapter of ["election", "election.zh"]) {
+    test(`one figure of ${chapter}.md shows each function that its links name`, () =>
+      withPage({ clock: "manual" }, async (page) => {
+        await open(page, chapter);
+        const element = page.page.locator("mon-figure#election");
+        await start(page, element);
+        const links = await page.page.locator('a[href$="#election"][data-play]').all();
+        assert.equal(links.length, 9);
+        for (const link of links) {
+          await link.click();
+          const listing = element.getByRole("list", { name: new RegExp(`::${await link.textContent()}\\b`) });
+          await page.expectVisible(listing.locator(".reached").first());
+        }
+        page.assertNoComplaints();
+      }));
+  }
+
   test("Play repeats a figure's event, and its arrow keys do not change the chapter", () =>
     withPage({}, async (page) => {
       await open(page, "election");
-      const element = page.page.locator("mon-figure").first();
+      const element = page.page.locator(".scenario mon-figure").first();
       await start(page, element);
       const play = element.getByRole("button", { name: "Play", exact: true });
       const hasStopped = async () => (await timeOf(element)) === notes[0].at_ms;
