@@ -85,11 +85,7 @@ impl World {
                 self.next_commit_value = self.next_commit_value.wrapping_add(*count);
                 self.submit_request(*mon, request, event, trace);
             }
-            Action::Add(mon) => {
-                let added = self.monitor(*mon);
-                let request = Request::Add { name: added.name, addr: added.addr, site: added.settings.site };
-                self.submit_request(None, request, event, trace);
-            }
+            Action::Add(mon) => self.submit_request(None, self.add_request(*mon), event, trace),
             Action::Remove(mon) => {
                 self.submit_request(None, Request::Remove { name: self.monitor(*mon).name }, event, trace)
             }
@@ -199,6 +195,11 @@ impl World {
         self.submit_request(None, request, cause, trace);
     }
 
+    pub(super) fn add_request(&self, mon: MonId) -> Request {
+        let added = self.monitor(mon);
+        Request::Add { name: added.name, addr: added.addr, site: added.settings.site }
+    }
+
     /// Submits a client request to `mon`. Defaults to the leader, or else to the first running monitor.
     fn submit_request(&mut self, mon: Option<MonId>, request: Request, cause: EventId, trace: &mut Trace) {
         if let Some(mon) = mon.or_else(|| self.default_request_target()) {
@@ -206,7 +207,7 @@ impl World {
         }
     }
 
-    fn default_request_target(&self) -> Option<MonId> {
+    pub(super) fn default_request_target(&self) -> Option<MonId> {
         if let Some(leader) = self.leader() {
             return Some(leader);
         }

@@ -17,6 +17,7 @@ mod fault;
 mod invariants;
 pub mod limits;
 mod network;
+mod possible;
 mod queue;
 mod random;
 mod timeout_cause;

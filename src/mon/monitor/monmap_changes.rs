@@ -9,6 +9,11 @@ use crate::paxos::Value;
 use crate::{Addr, Branch, MonMap, Monitor, Name, Rank, RankSet, Release, Strategy};
 
 impl Monitor {
+    /// Whether this monitor, as the leader, would propose a new monmap in response to `request`.
+    pub fn would_change_monmap(&self, request: Request) -> bool {
+        self.monmap_after_request(request, &mut Outcome::default()).is_some()
+    }
+
     /// Returns the monmap that results from `request`, or `None` if the request is rejected or changes nothing.
     pub(super) fn monmap_after_request(&self, request: Request, out: &mut Outcome) -> Option<MonMap> {
         match request {

@@ -153,13 +153,17 @@ pub struct EventDetail {
 
 impl World {
     pub(super) fn intern_site(&mut self, location: &str) -> Site {
-        let index = match self.site_names.iter().position(|name| name.as_deref() == Some(location)) {
-            Some(index) => index,
-            None => {
-                self.site_names.push(Some(location.to_owned()));
-                self.site_names.len() - 1
-            }
-        };
+        let site = self.site_id(location);
+        if !self.site_names.iter().flatten().any(|name| name == location) {
+            self.site_names.push(Some(location.to_owned()));
+        }
+        site
+    }
+
+    /// Returns the site with this name, or the one that [`Self::intern_site`] would create for it.
+    pub(super) fn site_id(&self, location: &str) -> Site {
+        let known_index = self.site_names.iter().position(|name| name.as_deref() == Some(location));
+        let index = known_index.unwrap_or(self.site_names.len());
         Site(u8::try_from(index).unwrap_or(u8::MAX))
     }
 

@@ -1,0 +1,35 @@
+//! Decides whether an action would have an effect, without applying it.
+
+use crate::mon::message::Request;
+use crate::sim::{Action, World};
+
+impl World {
+    /// Whether `action` would have an effect now. Unlike [`Self::is_redundant`], this also covers the commands that
+    /// the monitors would reject or ignore.
+    pub(crate) fn is_possible(&self, action: &Action) -> bool {
+        let name_of = |mon| self.monitor(mon).name;
+        match action {
+            Action::Boot(mons) if !mons.is_empty() => mons.iter().any(|mon| !self.process(*mon).up),
+            Action::Clock { mon, offset } => self.monitor(*mon).clock != *offset,
+            Action::Commit { mon: Some(mon), .. } => self.is_running(*mon),
+            Action::Add(mon) => self.would_change_monmap(self.add_request(*mon)),
+            Action::Remove(mon) => self.would_change_monmap(Request::Remove { name: name_of(*mon) }),
+            Action::Disallow(mon) => self.would_change_monmap(Request::Disallow { name: name_of(*mon), allow: false }),
+            Action::Allow(mon) => self.would_change_monmap(Request::Disallow { name: name_of(*mon), allow: true }),
+            Action::SetTiebreaker(mon) => {
+                // The monitors accept the current tiebreaker too, but only to list it as a disallowed leader.
+                let is_current = self.newest_map().is_some_and(|map| map.rules.tiebreaker == Some(name_of(*mon)));
+                !is_current && self.would_change_monmap(Request::SetTiebreaker(name_of(*mon)))
+            }
+            Action::SetLocation { mon, location } => {
+                self.would_change_monmap(Request::SetLocation { name: name_of(*mon), site: self.site_id(location) })
+            }
+            _ => !self.is_redundant(action),
+        }
+    }
+
+    /// Asks the monitor that would receive `request`. Without a quorum, the change waits until there is one.
+    fn would_change_monmap(&self, request: Request) -> bool {
+        self.default_request_target().is_some_and(|mon| self.monitor(mon).would_change_monmap(request))
+    }
+}
