@@ -1,5 +1,6 @@
 //! Parses and labels the actions, such as killing a monitor, that a reader can trigger in an embedded figure.
 
+use super::clicks::has_wildcard;
 use super::spec::attribute_error;
 use crate::mon::MonId;
 use crate::scenario::format::{read, text};
@@ -21,7 +22,7 @@ pub(super) fn split_list(list: &str) -> impl Iterator<Item = String> {
 
 /// Adds the monitors that `boot` and `add` actions introduce, as they would in the scenario itself.
 pub(super) fn introduce_monitors(actions_text: &str, scenario: &mut Scenario) {
-    for action in split_list(actions_text).filter(|action| !lacks_separator(action)) {
+    for action in split_list(actions_text).filter(|action| !has_wildcard(action) && !lacks_separator(action)) {
         // `parse_actions` reports any error.
         if let Ok(monitors) = monitors_after(&action, scenario) {
             scenario.monitors = monitors;
@@ -39,13 +40,13 @@ pub(super) fn statement(action: &str) -> String {
 }
 
 /// Returns whether the text reads as two actions.
-fn lacks_separator(action: &str) -> bool {
+pub(super) fn lacks_separator(action: &str) -> bool {
     let is_action = |part: &str| text::has_valid_syntax(&statement(part.trim_end_matches(',')));
     let mut spaces = action.match_indices(' ').take(MAX_SEARCHED_WORDS);
     spaces.any(|(index, _)| is_action(&action[..index]) && is_action(&action[index..]))
 }
 
-/// Parses actions that are separated by semicolons.
+/// Parses actions that are separated by semicolons. They must name their monitors.
 pub(super) fn parse_actions(
     attribute_name: &str,
     actions_text: &str,
@@ -53,13 +54,17 @@ pub(super) fn parse_actions(
 ) -> Result<Vec<Action>, DocError> {
     let mut actions = Vec::new();
     for action in split_list(actions_text) {
-        let change = read_change(&statement(&action), scenario)
-            .map_err(|error| attribute_error(attribute_name, explain_error(&error, &action, scenario)))?;
-        if let Some((_, action)) = change.action() {
-            actions.push(action.clone());
+        if has_wildcard(&action) {
+            return Err(attribute_error(attribute_name, Phrase::ClickInLink));
         }
+        actions.extend(parse_action(&action, scenario).map_err(|message| attribute_error(attribute_name, message))?);
     }
     Ok(actions)
+}
+
+pub(super) fn parse_action(text: &str, scenario: &Scenario) -> Result<Option<Action>, LocalizedText> {
+    let change = read_change(&statement(text), scenario).map_err(|error| explain_error(&error, text, scenario))?;
+    Ok(change.action().map(|(_, action)| action.clone()))
 }
 
 /// Returns the most helpful message for an action that the parser has rejected with `error`.

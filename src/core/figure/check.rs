@@ -96,7 +96,7 @@ pub fn check_figure(
     report.findings.extend(check_notes(&spec, links, &position.player));
 
     // Without `steps`, a link plays the reader's run, in which a button may have caused the phase or the call.
-    let follows_buttons = !spec.has_steps && !spec.actions.is_empty();
+    let follows_buttons = !spec.has_steps && (!spec.actions.is_empty() || !spec.clicks.is_empty());
     let lacks_target = |error: &DocError| {
         error.message.contains(Phrase::FigureNoPhase) || error.message.contains(Phrase::FigureNoNextCall)
     };

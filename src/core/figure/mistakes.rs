@@ -2,6 +2,7 @@
 
 use super::actions::{split_list, statement};
 use super::check::{Finding, FindingKind};
+use super::clicks::without_wildcards;
 use super::links::{LinkAttributes, ProseLink};
 use super::spec::{FigureSpec, attribute_error};
 use crate::mon::Strategy;
@@ -39,10 +40,12 @@ pub(super) fn check_controls(spec: &FigureSpec, buttons: &str, links: &[LinkAttr
         add_new_warnings(findings, Some(index), "data-do", messages);
     }
 
-    let mut messages = check_names_and_numbers(buttons, scenario);
+    let mut messages = check_names_and_numbers(&without_wildcards(buttons), scenario);
     if is_classic && !offers_strategy {
-        messages.extend(check_disallow(&spec.actions, scenario));
+        let actions: Vec<Action> = spec.actions.iter().chain(spec.clicks.examples()).cloned().collect();
+        messages.extend(check_disallow(&actions, scenario));
     }
+    messages.extend(spec.clicks.check_order());
     add_new_warnings(findings, None, "actions", messages);
 }
 

@@ -4,6 +4,7 @@ pub mod actions;
 pub mod calls;
 pub mod check;
 mod claim;
+pub mod clicks;
 pub mod clip;
 pub mod code;
 pub mod cue;

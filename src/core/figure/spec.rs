@@ -1,6 +1,7 @@
 //! Reads and validates the scenario and the attributes of a figure.
 
 use super::actions::{introduce_monitors, parse_actions};
+use super::clicks::{ClickActions, without_wildcards};
 use super::code::CodeSpec;
 use super::ending::Ending;
 use super::links::LinkAttributes;
@@ -46,12 +47,14 @@ pub struct FigureSpec {
     /// Whether each link starts where the previous one stopped, whatever the reader has done.
     pub has_steps: bool,
     pub view: FigureView,
+    /// The actions that have a button.
     pub actions: Vec<Action>,
+    pub clicks: ClickActions,
     /// The name of the built-in scenario, unless the author has written one.
     built_in: Option<&'static str>,
     /// The actions of the steps that the notes describe.
     pub(super) narrated_actions: Vec<Action>,
-    /// Whether a link or button requests a monmap change.
+    /// Whether a link, button or click requests a monmap change.
     pub(super) offers_commands: bool,
     /// The latest time that a link plays to, which may be after `to`.
     pub(super) last_link_time: Option<Time>,
@@ -70,7 +73,8 @@ impl FigureSpec {
         let built_in = if text.trim().is_empty() { options.scenario } else { None };
         let mut scenario = load_scenario(text, built_in.and_then(gallery::find), &options)?;
 
-        let buttons = get_attribute("actions").unwrap_or_default();
+        let action_list = get_attribute("actions").unwrap_or_default();
+        let buttons = without_wildcards(&action_list);
         let mut offers_commands = false;
         for actions in links.iter().filter_map(|link| link.actions.as_ref()).chain([&buttons]) {
             introduce_monitors(actions, &mut scenario);
@@ -89,6 +93,11 @@ impl FigureSpec {
         let should_loop = parse_flag_attribute("loop", &get_attribute)?.unwrap_or(is_scenario_loop);
         let view = parse_view(&get_attribute, &player)?;
         let actions = parse_actions("actions", &buttons, &scenario)?;
+        let clicks = ClickActions::parse(&action_list, &scenario)?;
+        if view == FigureView::Sequence && !clicks.is_empty() {
+            return Err(attribute_error("actions", Phrase::ClickInSequence));
+        }
+        offers_commands |= clicks.examples().any(Action::requests_monmap_change);
 
         // The notes of a built-in scenario were not written for these steps.
         let has_own_notes = built_in.is_none() && !scenario.notes.is_empty();
@@ -101,6 +110,7 @@ impl FigureSpec {
             autoplay: options.autoplay == Some(true),
             view,
             actions,
+            clicks,
             has_steps,
             built_in,
             narrated_actions,

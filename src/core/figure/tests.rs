@@ -1,6 +1,7 @@
 //! Tests of figure attributes, clips and prose links.
 
 mod calls;
+mod clicks;
 mod planning;
 mod playback;
 
