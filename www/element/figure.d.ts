@@ -12,7 +12,7 @@ export type { Action, Cluster, ClusterEvent, SavedScenario, Scenario, Snapshot }
  * | `from`, `to` | the start and end of playback, such as `10s` or `350ms` |
  * | `loop`, `autoplay` | flags: repeat playback, and start it when the figure is visible |
  * | `steps` | flag: the links are steps, and each always starts from the state in which the previous one stops |
- * | `actions` | one button for each action: `kill b; restart a` |
+ * | `actions` | one button for each action: `kill b; restart a`. With `*`, a click on a monitor applies it: `kill *` |
  * | `view` | `cluster`, `sequence` or `code` |
  * | `mon`, `function` | for the code view: the monitor to follow, and the function to show, such as `defer` |
  * | `page` | the URL of the full page, for the link *Open in monscope*; an empty value hides the link |

@@ -1,6 +1,7 @@
 //! The content of `<mon-figure>`: one view of the run, a caption and a few controls.
 
 mod caption;
+mod clicks;
 mod code;
 mod controller;
 mod links;
@@ -24,6 +25,7 @@ use super::stage::verdict::rules_notice;
 use super::state::{RunHandle, UpdateRate, use_run_at};
 use super::widgets::{icon_button, page_link};
 use caption::Caption;
+use clicks::ClickHint;
 use code::Code;
 pub(super) use controller::Controller;
 pub(super) use links::ProseLinks;
@@ -75,9 +77,13 @@ pub(super) fn Figure(FigureProps { controller, links, ring, page_url }: &FigureP
     html! {
         <div class="scheme" {ontransitionend}>
             <figure class="monscope" ref={root} lang={lang.tag()} aria-label={label.to_owned()}>
-                <div class="stage" part="stage">
+                <div class="stage" part="stage" onclick={clicks::on_click(controller)}
+                    onkeydown={clicks::on_key_down(controller)}>
                     <Printed {controller} part={Part::Clock} />
                     <Clock {controller} />
+                    if let Some(ring) = ring && !controller.spec.clicks.is_empty() {
+                        <ClickHint {controller} ring={ring.clone()} />
+                    }
                     <Printed {controller} part={Part::View} />
                     <View {controller} ring={ring.clone()} />
                 </div>

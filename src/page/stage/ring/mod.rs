@@ -76,7 +76,7 @@ struct RingInner {
     size: Cell<(f32, f32)>,
     /// Whether the headline is beside or above the ring, rather than overlapping it.
     is_clear_of_headline: Cell<bool>,
-    /// Whether the ring belongs to a `<mon-figure>`, where monitors and links are not interactive.
+    /// Whether the ring belongs to a `<mon-figure>`, where monitors and links have no menus.
     is_figure: Cell<bool>,
     /// Keeps the repaint and resize callbacks registered for the lifetime of the ring.
     observers: RefCell<Option<Observers>>,
@@ -94,6 +94,8 @@ struct DrawState {
     painted_frame: Option<MovingParts>,
     lang: Lang,
     highlights: Highlights,
+    /// See [`Ring::set_click_labels`].
+    click_labels: Vec<Option<String>>,
     cached_layout: Option<(LayoutKey, Rc<Layout>)>,
     /// The source version, time and redraw count that the SVG layers were last drawn for.
     drawn_version: Option<(u64, Time, u32)>,
@@ -139,6 +141,7 @@ impl Ring {
             painted_frame: None,
             lang,
             highlights: Highlights::default(),
+            click_labels: Vec::new(),
             cached_layout: None,
             drawn_version: None,
             drawn_hidden: (ConceptSet::EMPTY, 0),
@@ -163,7 +166,7 @@ impl Ring {
         Some(ring)
     }
 
-    /// Like [`Self::new`], but the monitors and links are not interactive.
+    /// Like [`Self::new`], but only [`Self::set_click_labels`] makes the monitors interactive.
     pub(crate) fn for_figure(parent: &Element, run: &RunHandle, lang: Lang) -> Option<Self> {
         let ring = Self::new(parent, run, lang)?;
         ring.0.is_figure.set(true);
@@ -201,6 +204,16 @@ impl Ring {
             state.drawn_version = None;
         }
         self.0.set_aria_labels(lang);
+        self.0.paint();
+    }
+
+    /// Makes a figure's monitors buttons. `labels` has each monitor's action, or `None` if it has none at present.
+    pub(crate) fn set_click_labels(&self, labels: Vec<Option<String>>) {
+        {
+            let mut state = self.0.state.borrow_mut();
+            state.click_labels = labels;
+            state.drawn_version = None;
+        }
         self.0.paint();
     }
 
@@ -345,7 +358,7 @@ impl RingInner {
         // During a story, links are not announced as buttons, to shorten screen reader navigation. They stay clickable.
         let has_link_buttons = click_action == ClickAction::OpenMenu && !self.run.story().is_followed();
         link_layer.update(picture.links, if has_link_buttons { "button" } else { "img" });
-        state.update_monitors(picture.monitors, scene, &self.monitor_layer, click_action);
+        state.update_monitors(picture.monitors, scene, &self.monitor_layer, &click_action);
         self.highlight_new_details(state, &mut link_layer, scene, &layout);
     }
 
@@ -505,7 +518,7 @@ impl DrawState {
         views: Vec<DrawnMonitor>,
         scene: &Scene,
         monitor_layer: &Element,
-        click_action: ClickAction,
+        click_action: &ClickAction,
     ) {
         let exists = |id: &MonId| views.iter().any(|view| view.id == *id);
         self.monitors.retain(|(id, monitor)| {
@@ -527,7 +540,10 @@ impl DrawState {
                 is_mentioned: self.highlights.mentioned_mon == Some(id),
                 is_picked: self.highlights.picked_mons.contains(&id),
                 is_tab_stop: tab_stop_mon == Some(id),
-                click_action,
+                click_action: match self.click_labels.get(id.index()) {
+                    Some(label) => ClickAction::Apply(label.clone()),
+                    None => click_action.clone(),
+                },
             };
             self.update_monitor(view, epoch, flags, monitor_layer);
         }

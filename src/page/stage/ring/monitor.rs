@@ -9,7 +9,7 @@ use web_sys::{Element, HtmlElement};
 
 use crate::page::stage::shape_group::{ShapeGroup, append_svg, set_attr};
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(super) struct MonitorFlags {
     pub(super) is_selected: bool,
     pub(super) is_mentioned: bool,
@@ -19,10 +19,12 @@ pub(super) struct MonitorFlags {
 }
 
 /// The effect of pressing a monitor.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(super) enum ClickAction {
     OpenMenu,
     Select,
+    /// Applies the action with this label, or is unavailable.
+    Apply(Option<String>),
     Ignore,
 }
 
@@ -101,7 +103,7 @@ impl MonitorElement {
 
         // Set only changed attributes: each costs a style recalculation, and usually only a countdown has changed.
         if previous.is_none_or(|(_, old_flags)| *old_flags != flags) {
-            self.apply_flags(flags);
+            self.apply_flags(&flags);
         }
         if previous.is_none_or(|(old_view, _)| old_view.name != view.name) {
             set_attr(&self.button, "aria-label", &view.name);
@@ -135,7 +137,7 @@ impl MonitorElement {
         }
     }
 
-    fn apply_flags(&self, flags: MonitorFlags) {
+    fn apply_flags(&self, flags: &MonitorFlags) {
         let mut class = String::from("mon");
         let classes = [(" selected", flags.is_selected), (" told", flags.is_mentioned), (" picked", flags.is_picked)];
         for (name, is_set) in classes {
@@ -150,6 +152,10 @@ impl MonitorElement {
             set_attr(button, "role", "img");
             return;
         }
+        if let ClickAction::Apply(label) = &flags.click_action {
+            self.offer_action(label.as_deref());
+            return;
+        }
 
         set_attr(button, "tabindex", if flags.is_tab_stop { "0" } else { "-1" });
         if flags.click_action == ClickAction::Select {
@@ -158,6 +164,20 @@ impl MonitorElement {
         } else {
             set_attr(button, "aria-haspopup", "menu");
             let _ = button.remove_attribute("aria-pressed");
+        }
+    }
+
+    /// Makes the monitor a button that applies an action. Without a label, the button is unavailable but focusable.
+    fn offer_action(&self, label: Option<&str>) {
+        let button = &self.button;
+        set_attr(button, "role", "button");
+        set_attr(button, "tabindex", "0");
+        set_attr(button, "aria-disabled", if label.is_some() { "false" } else { "true" });
+
+        // The title is both the tooltip and the accessible description.
+        let existing_title = button.query_selector(":scope > title").ok().flatten();
+        if let Some(title) = existing_title.or_else(|| append_svg(button, "title", "")) {
+            title.set_text_content(label);
         }
     }
 }
