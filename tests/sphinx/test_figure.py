@@ -154,6 +154,12 @@ class Figures(FigureDocumentation):
         self.write("other", f":orphan:\n{BUILT_IN}   :from: 1.5m\n   :to: 80s\n\n:mon-play:`12,000ms`\n")
         self.html("to: expected a time after `1.5m`", "found `12,000ms`")
 
+    def test_only_an_action_on_one_monitor_can_have_a_wildcard(self) -> None:
+        self.write("index", f"{BUILT_IN}   :actions: kill *; restart *\n")
+        self.assertIn('actions="kill *; restart *"', self.html())
+        self.write("other", f":orphan:\n{BUILT_IN}   :actions: cut * - b\n")
+        self.html("`cut * - b` is not an action on one monitor")
+
     def test_text_that_only_the_cli_can_run_is_refused(self) -> None:
         for name in ("mon-figure", "monscope"):
             self.write(name, f":orphan:\n\n.. {name}::\n\n   monitors 3\n   Thanks a lot.\n")
