@@ -62,7 +62,7 @@ struct Entry {
 }
 
 /// The episodes of one run.
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub struct Episodes {
     entries: Vec<Entry>,
     /// The script from which `entries` were derived.
@@ -73,6 +73,20 @@ pub struct Episodes {
     job: Option<AnalysisJob>,
     repair: Option<RepairSearch>,
     rule_checkpoints: Checkpoints,
+}
+
+/// A copy has the finished analyses. It starts any unfinished work again, which costs less than copying it each time.
+impl Clone for Episodes {
+    fn clone(&self) -> Self {
+        Self {
+            entries: self.entries.clone(),
+            script: self.script.clone(),
+            job: None,
+            repair: None,
+            rule_checkpoints: self.rule_checkpoints.clone(),
+            ..*self
+        }
+    }
 }
 
 /// An episode as far as the player has seen it.
