@@ -57,3 +57,25 @@ test("a link that plays the probes or the recovery opens that row", () =>
     }
     page.assertNoComplaints();
   }));
+
+test("a call that accepts the victory highlights that row, and an opened row is in view", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const links = `<a href="#f" data-do="kill a" data-play="handle_victory on e">Accept</a>
+      <a href="#f" data-play="recover">Recover</a>`;
+    const article = body.replace(/<p>.*<\/p>/, links).replace('id="f"', 'id="f" steps');
+    await page.page.route("**/figure.html", (route) => route.fulfill({ contentType: "text/html", body: article }));
+    await page.page.goto(`${page.origin}/figure.html`);
+    await page.ready();
+    const figure = page.page.getByRole("figure");
+
+    await page.page.getByRole("link", { name: "Accept" }).click();
+    await page.advance(20_000, 100);
+    assert.match(await figure.locator("rect[aria-current]").getAttribute("aria-label"), /victory/);
+    assert.match(await figure.getByRole("note").textContent(), /mon\.e/);
+
+    await page.page.getByRole("link", { name: "Recover" }).click();
+    await page.advance(5_000, 100);
+    const message = await figure.getByRole("button", { name: /last/ }).last().boundingBox();
+    const diagram = await figure.locator(".sequence").boundingBox();
+    assert.ok(message.y + message.height <= diagram.y + diagram.height);
+  }));

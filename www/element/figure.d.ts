@@ -18,8 +18,9 @@ export type { Action, Cluster, ClusterEvent, SavedScenario, Scenario, Snapshot }
  * | `page` | the URL of the full page, for the link *Open in monscope*; an empty value hides the link |
  * | `seed`, `theme`, `lang` | as for `<mon-scope>` |
  *
- * A link to the figure's `id` controls it if the link has `data-do="kill a"`, `data-play="vote"`, `data-play="22s"` or
- * `data-mon="b"`. With `steps`, `data-reset` starts a step at `from`, and `data-expect="leader b"` states its outcome.
+ * A link to the figure's `id` controls it if the link has `data-do="kill a"`, `data-play="vote"`, `data-play="22s"`,
+ * `data-play="defer on c"` or `data-mon="b"`. With `steps`, `data-reset` starts a step at `from`, and
+ * `data-expect="leader b"` states its outcome.
  *
  * The figure has the CSS custom properties and events of `<mon-scope>`, except `monscope-answer`. Its parts are
  * `stage`, `caption`, `time`, `tools` and `code`.

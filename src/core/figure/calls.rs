@@ -5,12 +5,14 @@ use super::spec::attribute_error;
 use crate::mon::branches::Procedure;
 use crate::mon::{Edition, MonId, Span, Time};
 use crate::player::Player;
-use crate::scenario::Scenario;
 use crate::scenario::links::page_options::parse_monitor;
 use crate::scenario::syntax::{DocError, Position};
+use crate::scenario::{By, Scenario};
 use crate::sim::{Event, EventId};
 use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::code::{CodeFunction, DecisionCode, Listings, function_name};
+use crate::view::note;
+use crate::view::wording::Line;
 
 /// Limits the search for a function, because each decision has to be simulated again.
 const MAX_SEARCHED_DECISIONS: usize = 512;
@@ -34,7 +36,7 @@ pub struct CallTarget {
 
 /// One call of a function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Call {
+pub struct FunctionCall {
     pub target: CallTarget,
     /// The input that the monitor was handling.
     pub decision: Event,
@@ -49,7 +51,18 @@ pub(super) enum SearchStart {
     At(Time),
     AfterEvent(EventId),
     /// After this call, which includes the rest of its decision.
-    AfterCall(Call),
+    AfterCall(FunctionCall),
+}
+
+impl SearchStart {
+    /// Starts at the time `at`, but not before an action that the reader has applied at that instant.
+    pub(super) fn since(at: Time, player: &Player) -> Self {
+        let is_user_action = |event: &&Event| player.action(event).is_some_and(|entry| entry.by == By::User);
+        match player.known_marks().iter().rfind(is_user_action) {
+            Some(action) if action.at == at => Self::AfterEvent(action.id),
+            _ => Self::At(at),
+        }
+    }
 }
 
 /// Returns the functions that a figure can name.
@@ -84,8 +97,12 @@ impl CallTarget {
         Ok(Self { function, mon: mon.map_err(|error| error.with_path("data-play".into()))? })
     }
 
+    pub(super) fn has_listing(self, edition: Edition) -> bool {
+        Listings::embedded().functions(edition).any(|function| function.name() == self.function)
+    }
+
     /// Returns the first call from `start` on.
-    pub(super) fn find(self, player: &Player, start: SearchStart) -> Option<Call> {
+    pub(super) fn find(self, player: &Player, start: SearchStart) -> Option<FunctionCall> {
         if let SearchStart::AfterCall(previous) = start
             && previous.target.mon == self.mon
             && let Some(call) = self.call_in(player, previous.decision)
@@ -119,7 +136,7 @@ impl CallTarget {
     }
 
     /// Returns the last call up to the position of `player`, unless that is before the event `first_event`.
-    pub fn find_latest(self, player: &Player, first_event: u32) -> Option<Call> {
+    pub fn find_latest(self, player: &Player, first_event: u32) -> Option<FunctionCall> {
         let mut decision = player.decision_before(self.mon, None)?;
         for _ in 0..MAX_SEARCHED_DECISIONS {
             if decision.id.get() < first_event {
@@ -138,7 +155,7 @@ impl CallTarget {
         self.find_latest(player, start.world().last_event() + 1).is_some()
     }
 
-    fn call_in(self, player: &Player, decision: Event) -> Option<Call> {
+    fn call_in(self, player: &Player, decision: Event) -> Option<FunctionCall> {
         let code = DecisionCode::new(Listings::embedded(), player, decision.id, Lang::En)?;
         let mut names = Vec::new();
         for function in &code.functions {
@@ -146,7 +163,7 @@ impl CallTarget {
         }
 
         let order = names.iter().position(|name| *name == self.function)?;
-        Some(Call { target: self, decision, order })
+        Some(FunctionCall { target: self, decision, order })
     }
 
     /// Explains that there is no call from `start` on, which is at the time `at`, and names the monitors that have one.
@@ -156,7 +173,7 @@ impl CallTarget {
         player: &Player,
         start: SearchStart,
         at: Time,
-        passed_call: Option<Call>,
+        passed_call: Option<FunctionCall>,
     ) -> DocError {
         let other_mons = player.world().monitors().iter().map(|monitor| monitor.id).filter(|mon| *mon != self.mon);
         let callers = other_mons.filter(|mon| Self { mon: *mon, ..self }.find(player, start).is_some());
@@ -179,14 +196,24 @@ impl CallTarget {
     }
 }
 
-impl Call {
-    /// Says which call this is, so that an author can verify it without a browser.
-    pub(super) fn describe(&self, player: &Player, lang: Lang) -> String {
+impl FunctionCall {
+    /// Returns whether the call belongs to the monitor's latest decision, and no time has passed since.
+    pub(super) fn is_current(&self, player: &Player) -> bool {
+        player.now() == self.decision.at && player.latest_decision(self.target.mon) == Some(self.decision.id)
+    }
+
+    /// Names the monitor, the function and the time.
+    pub(super) fn summary(&self, player: &Player, lang: Lang) -> Line {
         let text = Phrase::FigureCall
             .with("mon", full_name(player, self.target.mon))
             .with("function", self.target.function)
             .with("time", rounded_seconds(self.decision.at));
-        text.text(lang)
+        note::line(&text.text(lang))
+    }
+
+    /// Says what the monitor decided, and why.
+    pub(super) fn explanation(&self, player: &Player, lang: Lang) -> Option<Line> {
+        DecisionCode::new(Listings::embedded(), player, self.decision.id, lang).map(|code| code.sentence)
     }
 }
 

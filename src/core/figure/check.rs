@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::calls::CallTarget;
 use super::claim::{Claim, seconds};
 use super::clip::Clip;
-use super::cue::Position as RunPosition;
+use super::cue::FigurePosition;
 use super::links::LinkAttributes;
 use super::mistakes::{check_controls, check_script};
 use super::planner::{Plan, Planner};
@@ -104,8 +104,7 @@ pub fn check_figure(
         // A claim is tested only if its link plays.
         let may_lack_target = follows_buttons && link.expect.is_none();
         let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
-        let mut plan = |current: &Rc<RunPosition>| planner.plan(&spec, index, &|| current.clone());
-        match check_link(&spec, link, &mut plan, &mut position, lang, &mut add_finding) {
+        match check_link(&spec, link, index, &mut planner, &mut position, lang, &mut add_finding) {
             Ok(caption) => report.captions[index] = caption,
             Err(error) if may_lack_target && lacks_target(&error) => add_finding(FindingKind::ProbableMistake, error),
             Err(error) => add_finding(FindingKind::Invalid, error),
@@ -184,12 +183,13 @@ fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> O
     Some(Finding::warning(Position::NOWHERE, phrase.with("time", seconds(first_hidden_at.since(Time::ZERO)))))
 }
 
-/// Follows a link from `position`, and returns its final caption. `plan` plans the link from a position.
+/// Follows the link at `index` from `position`, and returns its final caption.
 fn check_link(
     spec: &FigureSpec,
     attributes: &LinkAttributes,
-    plan: &mut dyn FnMut(&Rc<RunPosition>) -> Result<Plan, DocError>,
-    position: &mut Rc<RunPosition>,
+    index: usize,
+    planner: &mut Planner,
+    position: &mut Rc<FigurePosition>,
     lang: Lang,
     add_finding: &mut dyn FnMut(FindingKind, DocError),
 ) -> Result<Option<String>, DocError> {
@@ -210,7 +210,7 @@ fn check_link(
         }
     }
 
-    let Plan { start, cue, end } = plan(position)?;
+    let Plan { start, cue, end } = planner.plan(spec, index, &|| position.clone())?;
     let start_world = start.as_ref().unwrap_or(position).player.world();
     if link.actions.first().is_some_and(|action| start_world.is_redundant(action)) {
         warn("data-do", Phrase::FigureRedundantAction);
@@ -229,10 +229,12 @@ fn check_link(
     let mut phases = position.phases.clone();
     phases.complete(player);
     let caption = cue.clip.caption(player, &phases, lang).text();
-    Ok(Some(match cue.call {
-        Some(call) => [call.describe(player, lang), caption].join(" "),
-        None => caption,
-    }))
+    let Some(call) = cue.call() else { return Ok(Some(caption)) };
+
+    // Without a browser, an author needs both which call this is and what the monitor decided.
+    let summary = call.summary(player, lang).text();
+    let explanation = if caption == summary { call.explanation(player, lang).map(|line| line.text()) } else { None };
+    Ok(Some([summary, explanation.unwrap_or(caption)].join(" ")))
 }
 
 /// Finds the false `expect` lines and probable mistakes of a scenario. `text` is empty for a built-in one.

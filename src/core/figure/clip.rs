@@ -1,5 +1,6 @@
 //! The time range that an embedded figure plays, divided into election phases for its scrubber (seek bar).
 
+use super::calls::FunctionCall;
 use super::ending::Ending;
 use super::spec::{FigureSpec, last_scripted_time};
 use crate::mon::{Span, Time};
@@ -74,6 +75,9 @@ pub struct Clip {
     segments: Vec<ClipSegment>,
     /// How many of the run's user actions are the author's steps, which the notes describe.
     pub(super) step_action_count: usize,
+    /// The call that the clip's link names, which has its own caption.
+    pub(super) call: Option<FunctionCall>,
+    pub(super) has_code_view: bool,
 }
 
 impl Clip {
@@ -125,7 +129,7 @@ impl Clip {
 
     /// Returns a clip with the same end and another start.
     pub fn starting_at(&self, player: &Player, phases: &Phases, start: Time) -> Self {
-        Self { step_action_count: self.step_action_count, ..Self::from_range(player, phases, start, self.end()) }
+        Self { segments: Self::from_range(player, phases, start, self.end()).segments, ..*self }
     }
 
     fn from_range(player: &Player, phases: &Phases, start: Time, until: Time) -> Self {
@@ -248,7 +252,7 @@ impl Clip {
         self.segments.iter().map(ClipSegment::weight).sum::<u64>() as f64
     }
 
-    /// Returns the author's current note, or else the caption of the current episode.
+    /// Returns the author's current note, or else the caption of the linked call or of the current episode.
     pub fn caption(&self, player: &Player, phases: &Phases, lang: Lang) -> Line {
         self.caption_without(player.hidden(), player, phases, lang)
     }
@@ -257,6 +261,13 @@ impl Clip {
     pub fn caption_without(&self, hidden: ConceptSet, player: &Player, phases: &Phases, lang: Lang) -> Line {
         if let Some(text) = self.note(player, lang) {
             return note::line(text);
+        }
+        // The episode's caption may be about another monitor.
+        if let Some(call) = self.call.filter(|call| call.is_current(player)) {
+            // A code view has the explanation already, and it could mention a hidden concept.
+            let is_explained = !self.has_code_view && hidden == ConceptSet::EMPTY;
+            let explanation = if is_explained { call.explanation(player, lang) } else { None };
+            return explanation.unwrap_or_else(|| call.summary(player, lang));
         }
 
         let mut caption = phases.caption_without(hidden, player, lang);

@@ -1,6 +1,7 @@
 //! The monitor and the function that a figure with `view="code"` shows.
 
 use super::calls::{CallTarget, parse_function};
+use super::links::LinkAttributes;
 use crate::mon::MonId;
 use crate::player::Player;
 use crate::scenario::links::page_options::parse_monitor;
@@ -10,20 +11,31 @@ use crate::scenario::syntax::DocError;
 pub struct CodeSpec {
     pub mon: MonId,
     pub function: Option<&'static str>,
+    /// Without `function`, the first call in the links that has a listing. The figure opens on that listing.
+    pub opening: Option<CallTarget>,
 }
 
 impl CodeSpec {
     /// Reads `mon` and `function`. `player` must be past the figure's last action.
-    pub(super) fn parse(get_attribute: &dyn Fn(&str) -> Option<String>, player: &Player) -> Result<Self, DocError> {
+    pub(super) fn parse(
+        get_attribute: &dyn Fn(&str) -> Option<String>,
+        links: &[LinkAttributes],
+        player: &Player,
+    ) -> Result<Self, DocError> {
         let scenario = player.scenario();
-        let mon = match get_attribute("mon") {
-            Some(name) => parse_monitor(name.trim())
-                .and_then(|monitor| monitor.find(scenario))
-                .map_err(|error| error.with_path("mon".into()))?,
-            None => default_monitor(player),
-        };
+        let named_mon = get_attribute("mon").map(|name| parse_monitor(name.trim())?.find(scenario));
+        let named_mon = named_mon.transpose().map_err(|error| error.with_path("mon".into()))?;
         let function = get_attribute("function").map(|name| parse_function("function", &name, scenario.edition));
-        Ok(Self { mon, function: function.transpose()? })
+        let function = function.transpose()?;
+
+        let mut targets = links.iter().filter_map(|link| link.parse(scenario).ok()?.call_target());
+        let linked = targets.find(|target| match function {
+            Some(name) => target.function == name,
+            None => target.has_listing(scenario.edition),
+        });
+        let mon = named_mon.or(linked.map(|target| target.mon)).unwrap_or_else(|| default_monitor(player));
+        let opening = if function.is_none() { linked } else { None };
+        Ok(Self { mon, function, opening })
     }
 
     /// Returns the calls that the figure shows, if it names a function.

@@ -1,11 +1,11 @@
 //! Works out what a link plays from a position of the run. The page and `monscope check` both follow the result.
 
-use super::calls::{Call, CallTarget, SearchStart};
+use super::calls::{CallTarget, FunctionCall, SearchStart};
 use super::claim::seconds;
 use super::clip::{Clip, ClipSegment, PhaseChoice, clip_start};
 use super::links::{PlayTarget, ProseLink};
 use super::spec::{FigureSpec, attribute_error, check_reachable};
-use crate::mon::Time;
+use crate::mon::{Kind, Time};
 use crate::player::Player;
 use crate::player::phases::{PhaseKind, Phases};
 use crate::scenario::By;
@@ -15,15 +15,15 @@ use crate::text::Phrase;
 
 /// A position in a figure's run, from which a link can play.
 #[derive(Clone, Debug)]
-pub struct Position {
+pub struct FigurePosition {
     pub player: Player,
     /// They are carried from link to link, because building them replays the run. They may lag behind `player`.
     pub phases: Phases,
     /// The call on which the previous link stopped.
-    pub call: Option<Call>,
+    pub call: Option<FunctionCall>,
 }
 
-impl Position {
+impl FigurePosition {
     /// Returns the position at which the figure opens.
     pub fn opening(spec: &FigureSpec) -> Self {
         let player = spec.new_player();
@@ -41,15 +41,17 @@ pub struct Cue {
     pub stop: Time,
     /// The phase that the link names.
     pub phase: Option<ClipSegment>,
-    /// The call that the link names. The link stops right after it, even if more events are due at `stop`.
-    pub call: Option<Call>,
     /// The claims of `data-expect` that do not hold when the link stops.
     pub false_claims: Vec<DocError>,
 }
 
 impl Cue {
     /// Plans `link` from `start`. Also returns the position at which it stops.
-    pub(super) fn new(spec: &FigureSpec, link: &ProseLink, start: &Position) -> Result<(Self, Position), DocError> {
+    pub(super) fn new(
+        spec: &FigureSpec,
+        link: &ProseLink,
+        start: &FigurePosition,
+    ) -> Result<(Self, FigurePosition), DocError> {
         let mut position = start.clone();
         let first_action = apply_actions(&link.actions, &mut position.player)?;
         position.phases.complete(&position.player);
@@ -73,28 +75,43 @@ impl Cue {
     }
 
     /// Moves from the position for which this cue was planned to the one at which it stops, without planning again.
-    pub(super) fn repeat(&self, position: &mut Position) {
+    pub(super) fn repeat(&self, position: &mut FigurePosition) {
         // These actions were valid when the cue was planned.
         let _ = apply_actions(&self.actions, &mut position.player);
         self.move_to_stop(position);
     }
 
-    fn move_to_stop(&self, position: &mut Position) {
-        position.player.go_to_moment(self.stop, self.call.map(|call| call.decision.id.get()));
-        position.call = self.call;
+    fn move_to_stop(&self, position: &mut FigurePosition) {
+        position.player.go_to_moment(self.stop, self.call().map(|call| call.decision.id.get()));
+        position.call = self.call();
     }
 
-    /// Returns the phase in which the link stops.
-    pub fn final_phase(&self) -> Option<PhaseKind> {
-        self.phase.unwrap_or_else(|| self.clip.segments()[self.clip.index_at(self.stop)]).kind
+    /// Returns the call that the link names. The link stops right after it, even if more events are due at `stop`.
+    pub const fn call(&self) -> Option<FunctionCall> {
+        self.clip.call
+    }
+
+    /// Returns the phase that the link names, or the one whose message its call handles.
+    pub fn linked_phase(&self) -> Option<PhaseKind> {
+        let Some(call) = self.call() else { return self.phase?.kind };
+        match call.decision.message? {
+            Kind::Probe | Kind::ProbeReply => Some(PhaseKind::Probe),
+            Kind::Victory => Some(PhaseKind::Victory),
+            Kind::Collect | Kind::Last => Some(PhaseKind::Recover),
+            _ => None,
+        }
     }
 
     const fn from_range(clip: Clip, start: Time, stop: Time) -> Self {
-        Self { actions: Vec::new(), clip, start, stop, phase: None, call: None, false_claims: Vec::new() }
+        Self { actions: Vec::new(), clip, start, stop, phase: None, false_claims: Vec::new() }
     }
 
     /// Plays the link's actions to their conclusion. A link without actions plays nothing.
-    fn without_target(spec: &FigureSpec, Position { player, phases, .. }: &Position, has_actions: bool) -> Self {
+    fn without_target(
+        spec: &FigureSpec,
+        FigurePosition { player, phases, .. }: &FigurePosition,
+        has_actions: bool,
+    ) -> Self {
         let clip = Clip::new(spec, player, phases);
         let start = player.now();
         let stop = if has_actions { clip.end() } else { start };
@@ -102,8 +119,8 @@ impl Cue {
     }
 
     /// Plays up to `stop`, and starts over if that time has passed.
-    fn until(spec: &FigureSpec, position: &Position, stop: Time, has_actions: bool) -> Result<Self, DocError> {
-        let Position { player, phases, .. } = position;
+    fn until(spec: &FigureSpec, position: &FigurePosition, stop: Time, has_actions: bool) -> Result<Self, DocError> {
+        let FigurePosition { player, phases, .. } = position;
         let now = player.now();
         if stop < now && spec.has_steps && has_actions {
             let message = Phrase::FigureStopBeforeAction.with("time", seconds(now.since(Time::ZERO)));
@@ -119,8 +136,13 @@ impl Cue {
     }
 
     /// Plays one phase. A link with actions plays from them, up to the first such phase.
-    fn of_phase(spec: &FigureSpec, position: &Position, kind: PhaseKind, has_actions: bool) -> Result<Self, DocError> {
-        let Position { player, phases, .. } = position;
+    fn of_phase(
+        spec: &FigureSpec,
+        position: &FigurePosition,
+        kind: PhaseKind,
+        has_actions: bool,
+    ) -> Result<Self, DocError> {
+        let FigurePosition { player, phases, .. } = position;
         let choice = if has_actions { PhaseChoice::First(kind) } else { PhaseChoice::Successful(kind) };
         let mut found = Clip::with_phase(spec, player, phases, choice, Time::ZERO);
         // Another link may play past the figure's end, so also search up to its time.
@@ -139,33 +161,35 @@ impl Cue {
 
     fn until_call(
         spec: &FigureSpec,
-        position: &Position,
+        position: &FigurePosition,
         target: CallTarget,
         first_action: Option<EventId>,
     ) -> Result<Self, DocError> {
-        let Position { player, phases, .. } = position;
+        let FigurePosition { player, phases, .. } = position;
         let call = find_call(spec, position, target, first_action)?;
 
         let stop = call.decision.at;
         // The call can occur at the instant of the action, which should still begin the clip.
-        let clip = Clip::including(spec, player, phases, stop.just_after());
+        let mut clip = Clip::including(spec, player, phases, stop.just_after());
+        clip.call = Some(call);
+        clip.has_code_view = spec.code().is_some();
         let start = if player.now() <= stop { player.now() } else { clip.start() };
-        Ok(Self { call: Some(call), ..Self::from_range(clip, start, stop) })
+        Ok(Self::from_range(clip, start, stop))
     }
 }
 
 /// Returns the next call, or else the first one since the latest action. `first_action` is that of the link itself.
 pub(super) fn find_call(
     spec: &FigureSpec,
-    position: &Position,
+    position: &FigurePosition,
     target: CallTarget,
     first_action: Option<EventId>,
-) -> Result<Call, DocError> {
+) -> Result<FunctionCall, DocError> {
     let player = &position.player;
     let next = match (first_action, position.call) {
         (Some(action), _) => SearchStart::AfterEvent(action),
         (None, Some(call)) => SearchStart::AfterCall(call),
-        (None, None) => SearchStart::At(player.now()),
+        (None, None) => SearchStart::since(player.now(), player),
     };
     if let Some(call) = target.find(player, next) {
         return Ok(call);
@@ -176,12 +200,13 @@ pub(super) fn find_call(
 
     // The previous link may have played an action to its conclusion, and so past the call.
     let start_time = clip_start(spec, player).min(player.now());
-    let passed_call = target.find(player, SearchStart::At(start_time));
+    let since_action = SearchStart::since(start_time, player);
+    let passed_call = target.find(player, since_action);
     // Steps from call to call tell the order of events, so they must not go back.
     if spec.has_steps && position.call.is_some() {
         return Err(target.missing_call_error(player, next, player.now(), passed_call));
     }
-    passed_call.ok_or_else(|| target.missing_call_error(player, SearchStart::At(start_time), start_time, None))
+    passed_call.ok_or_else(|| target.missing_call_error(player, since_action, start_time, None))
 }
 
 /// Returns the event of the first action, if there is one.

@@ -123,7 +123,8 @@ fn parse_target(value: &str, scenario: &Scenario) -> Result<PlayTarget, DocError
 
     let names = PHASES_BY_NAME.map(|(name, _)| name);
     match value.split_whitespace().collect::<Vec<_>>()[..] {
-        [function, "on", mon] => return CallTarget::parse(function, mon, scenario).map(PlayTarget::Call),
+        // The function may have parameters, as in `defer(int who)`.
+        [function, .., "on", mon] => return CallTarget::parse(function, mon, scenario).map(PlayTarget::Call),
         // `victory` is both a phase and a function.
         [name] if names.contains(&name) => {}
         [first_word, ..] if function_names(scenario.edition).contains(&function_name(first_word)) => {

@@ -1,18 +1,16 @@
 //! Decides where each link of a figure starts, and keeps the results, so that a click need not replay earlier links.
 
-use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::calls::CallTarget;
 use super::clip::{Clip, PhaseChoice};
-use super::cue::{Cue, Position, find_call, user_actions};
+use super::cue::{Cue, FigurePosition, find_call, user_actions};
 use super::links::{LinkAttributes, PlayTarget, ProseLink};
 use super::spec::FigureSpec;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::syntax::DocError;
 
-/// The most memory for the positions of one figure. Beyond it, the least recently used ones are dropped.
+/// The most memory for the events and keyframes of one figure's positions. The least recently used are dropped.
 const MAX_KEPT_BYTES: usize = 32 << 20;
 /// The start and the end of the latest link are kept whatever their size.
 const MIN_KEPT_POSITIONS: usize = 2;
@@ -21,9 +19,9 @@ const MIN_KEPT_POSITIONS: usize = 2;
 #[derive(Clone, Debug)]
 pub struct Plan {
     /// The position to restore, or `None` to continue the current run.
-    pub start: Option<Rc<Position>>,
+    pub start: Option<Rc<FigurePosition>>,
     pub cue: Rc<Cue>,
-    pub end: Rc<Position>,
+    pub end: Rc<FigurePosition>,
 }
 
 /// The links of one figure, and what they play when they are followed in order.
@@ -35,20 +33,15 @@ pub struct Planner {
     links: Vec<Result<ProseLink, DocError>>,
     /// The cue of each link in the sequence, once it has been planned.
     cues: Vec<Option<Result<Rc<Cue>, DocError>>>,
-    opening: Option<Rc<Position>>,
+    opening: Option<Rc<FigurePosition>>,
     /// Link indices and the positions at which those links stop, least recently used first.
-    ends: VecDeque<(usize, Rc<Position>)>,
+    ends: Vec<(usize, Rc<FigurePosition>)>,
 }
 
 impl Planner {
     pub fn new(spec: &FigureSpec, links: &[LinkAttributes]) -> Self {
         let links: Vec<_> = links.iter().map(|link| link.parse(&spec.scenario)).collect();
         Self { cues: vec![None; links.len()], links, ..Self::default() }
-    }
-
-    /// Returns the function and the monitor of the first link that names a call.
-    pub fn first_call_target(&self) -> Option<CallTarget> {
-        self.links.iter().flatten().find_map(ProseLink::call_target)
     }
 
     fn link(&self, index: usize) -> Option<&ProseLink> {
@@ -60,7 +53,7 @@ impl Planner {
         &mut self,
         spec: &FigureSpec,
         index: usize,
-        current: &dyn Fn() -> Rc<Position>,
+        current: &dyn Fn() -> Rc<FigurePosition>,
     ) -> Result<Plan, DocError> {
         let link = self.links[index].clone()?;
         if spec.has_steps {
@@ -81,8 +74,8 @@ impl Planner {
         spec: &FigureSpec,
         link: &ProseLink,
         index: usize,
-        current: &Position,
-    ) -> Option<Rc<Position>> {
+        current: &FigurePosition,
+    ) -> Option<Rc<FigurePosition>> {
         if let Some(first_action) = link.actions.first() {
             // Start over if the action would have no effect, as on a second click.
             let is_redundant = current.player.world().is_redundant(first_action);
@@ -106,7 +99,7 @@ impl Planner {
     }
 
     /// Returns the position that the links before `index` lead to. It replays only those after the latest kept end.
-    fn start_in_sequence(&mut self, spec: &FigureSpec, index: usize) -> Rc<Position> {
+    fn start_in_sequence(&mut self, spec: &FigureSpec, index: usize) -> Rc<FigurePosition> {
         let resets = |index: &usize| spec.has_steps && self.link(*index).is_some_and(|link| link.resets);
         let first_index = (0..=index).rfind(resets).unwrap_or(0);
 
@@ -137,8 +130,8 @@ impl Planner {
         &mut self,
         spec: &FigureSpec,
         index: usize,
-        start: &Position,
-    ) -> Result<(Rc<Cue>, Rc<Position>), DocError> {
+        start: &FigurePosition,
+    ) -> Result<(Rc<Cue>, Rc<FigurePosition>), DocError> {
         if let Some(cue) = self.cues[index].clone().transpose()? {
             let end = self.use_kept_end(index).unwrap_or_else(|| {
                 let mut end = start.clone();
@@ -158,23 +151,23 @@ impl Planner {
     }
 
     /// Returns the position at which the figure opens.
-    pub fn opening(&mut self, spec: &FigureSpec) -> Rc<Position> {
-        self.opening.get_or_insert_with(|| Rc::new(Position::opening(spec))).clone()
+    pub fn opening(&mut self, spec: &FigureSpec) -> Rc<FigurePosition> {
+        self.opening.get_or_insert_with(|| Rc::new(FigurePosition::opening(spec))).clone()
     }
 
     /// Returns the end of the link at `index` if it is kept, and marks it as recently used.
-    fn use_kept_end(&mut self, index: usize) -> Option<Rc<Position>> {
+    fn use_kept_end(&mut self, index: usize) -> Option<Rc<FigurePosition>> {
         let place = self.ends.iter().position(|(kept_index, _)| *kept_index == index)?;
-        let (_, end) = self.ends.remove(place)?;
-        self.ends.push_back((index, end.clone()));
+        let (_, end) = self.ends.remove(place);
+        self.ends.push((index, end.clone()));
         Some(end)
     }
 
-    fn keep_end(&mut self, index: usize, end: Position) -> Rc<Position> {
+    fn keep_end(&mut self, index: usize, end: FigurePosition) -> Rc<FigurePosition> {
         let end = Rc::new(end);
-        self.ends.push_back((index, end.clone()));
+        self.ends.push((index, end.clone()));
         while self.ends.len() > MIN_KEPT_POSITIONS && self.kept_bytes() > MAX_KEPT_BYTES {
-            self.ends.pop_front();
+            self.ends.remove(0);
         }
         end
     }
@@ -185,10 +178,10 @@ impl Planner {
     }
 }
 
-fn has_target(spec: &FigureSpec, position: &Position, target: PlayTarget) -> bool {
+fn has_target(spec: &FigureSpec, position: &FigurePosition, target: PlayTarget) -> bool {
     match target {
         PlayTarget::Phase(kind) => {
-            let Position { player, phases, .. } = position;
+            let FigurePosition { player, phases, .. } = position;
             Clip::with_phase(spec, player, phases, PhaseChoice::First(kind), Time::ZERO).is_some()
         }
         PlayTarget::Call(target) => find_call(spec, position, target, None).is_ok(),

@@ -91,7 +91,7 @@ impl FigureSpec {
         check_reachable("to", end, &mut player)?;
 
         let should_loop = parse_flag_attribute("loop", &get_attribute)?.unwrap_or(is_scenario_loop);
-        let view = parse_view(&get_attribute, &player)?;
+        let view = parse_view(&get_attribute, links, &player)?;
         let actions = parse_actions("actions", &buttons, &scenario)?;
         let clicks = ClickActions::parse(&action_list, &scenario)?;
         if view == FigureView::Sequence && !clicks.is_empty() {
@@ -212,12 +212,16 @@ fn parse_time_attribute(name: &str, get_attribute: &dyn Fn(&str) -> Option<Strin
 }
 
 /// Reads `view` and the attributes that go with it. `player` must be past the figure's last action.
-fn parse_view(get_attribute: &dyn Fn(&str) -> Option<String>, player: &Player) -> Result<FigureView, DocError> {
+fn parse_view(
+    get_attribute: &dyn Fn(&str) -> Option<String>,
+    links: &[LinkAttributes],
+    player: &Player,
+) -> Result<FigureView, DocError> {
     let Some(value) = get_attribute("view") else { return Ok(FigureView::Cluster) };
     match parse_choice("view", Phrase::FigureView, &value, &["cluster", "sequence", "code"])? {
         0 => Ok(FigureView::Cluster),
         1 => Ok(FigureView::Sequence),
-        _ => CodeSpec::parse(get_attribute, player).map(FigureView::Code),
+        _ => CodeSpec::parse(get_attribute, links, player).map(FigureView::Code),
     }
 }
 

@@ -1,9 +1,9 @@
 //! Chooses the moment that represents a figure on paper. Most figures open before anything has happened.
 
-use super::calls::{Call, CallTarget};
+use super::calls::{CallTarget, FunctionCall};
 use super::clip::Clip;
 use super::code::CodeSpec;
-use super::cue::{Cue, Position};
+use super::cue::{Cue, FigurePosition};
 use super::links::LinkAttributes;
 use super::spec::FigureSpec;
 use crate::mon::Time;
@@ -17,7 +17,7 @@ pub struct Subject {
     pub player: Player,
     pub clip: Clip,
     /// The call on which a link stops at this moment.
-    pub call: Option<Call>,
+    pub call: Option<FunctionCall>,
 }
 
 /// What a figure is about, and so what its printed moment should show.
@@ -59,9 +59,7 @@ impl Subject {
     /// 5. The end of the first link.
     /// 6. A moment of the scenario that shows the topic.
     pub fn find(spec: &FigureSpec, links: &[LinkAttributes]) -> Option<Self> {
-        let names_call = |link: &LinkAttributes| link.parse(&spec.scenario).is_ok_and(|it| it.call_target().is_some());
-        if spec.code().is_some_and(|code| code.function.is_none())
-            && links.iter().any(names_call)
+        if spec.code().is_some_and(|code| code.opening.is_some())
             && let Some((_, end)) = link_ends(spec, links).find(|(_, end)| end.call.is_some())
         {
             return Some(end);
@@ -127,19 +125,19 @@ impl Subject {
 
 /// Follows the valid links in order, and yields the start time and the end of each that leaves the figure's start.
 pub(super) fn link_ends(spec: &FigureSpec, links: &[LinkAttributes]) -> impl Iterator<Item = (Time, Subject)> {
-    let mut position = Position::opening(spec);
+    let mut position = FigurePosition::opening(spec);
     links.iter().filter(|link| link.is_step()).filter_map(move |link| {
         let link = link.parse(&spec.scenario).ok()?;
         if spec.has_steps && link.resets {
-            position = Position::opening(spec);
+            position = FigurePosition::opening(spec);
         }
 
         let (cue, end) = Cue::new(spec, &link, &position).ok()?;
         position = end;
-        if cue.stop == spec.from && cue.actions.is_empty() && cue.call.is_none() {
+        if cue.stop == spec.from && cue.actions.is_empty() && cue.call().is_none() {
             return None;
         }
-        Some((cue.start, Subject { player: position.player.clone(), clip: cue.clip, call: cue.call }))
+        Some((cue.start, Subject { player: position.player.clone(), call: cue.call(), clip: cue.clip }))
     })
 }
 

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use super::actions::action_label;
 use super::check::{FigureReport, FindingKind, check_figure};
 use super::clip::Clip;
-use super::cue::Position;
+use super::cue::FigurePosition;
 use super::links::LinkAttributes;
 use super::planner::{Plan, Planner};
 use super::spec::FigureSpec;
@@ -57,7 +57,7 @@ fn clip_of(spec: &FigureSpec, player: &Player) -> Clip {
 
 /// Follows a link as the page does, without anything kept from earlier clicks.
 fn click(spec: &FigureSpec, links: &[LinkAttributes], index: usize, player: &mut Player) -> Result<Plan, DocError> {
-    let current = || Rc::new(Position { player: player.clone(), phases: Phases::new(player), call: None });
+    let current = || Rc::new(FigurePosition { player: player.clone(), phases: Phases::new(player), call: None });
     let plan = Planner::new(spec, links).plan(spec, index, &current)?;
     if let Some(start) = &plan.start {
         player.clone_from(&start.player);
@@ -65,7 +65,7 @@ fn click(spec: &FigureSpec, links: &[LinkAttributes], index: usize, player: &mut
     for action in &plan.cue.actions {
         player.apply(action.clone()).expect("a valid action");
     }
-    player.go_to_moment(plan.cue.stop, plan.cue.call.map(|call| call.decision.id.get()));
+    player.go_to_moment(plan.cue.stop, plan.cue.call().map(|call| call.decision.id.get()));
     Ok(plan)
 }
 

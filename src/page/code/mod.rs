@@ -35,6 +35,7 @@ pub(super) struct DecisionProps {
 #[component]
 pub(super) fn DecisionView(props: &DecisionProps) -> Html {
     let &DecisionProps { ref run, mon, event, lang, function, ref on_story } = props;
+    let shows_variables = use_state(|| false);
     let history = use_run(run, |run| (run.revision().loads, run.revision().history));
     let decision = use_memo((event, history, lang), |_| {
         run.with_player(|player| DecisionCode::new(Listings::embedded(), player, event?, lang))
@@ -56,29 +57,18 @@ pub(super) fn DecisionView(props: &DecisionProps) -> Html {
             <p class="decision-context"><span>{ &decision.when }</span>{ " " }<span>{ &decision.ranks }</span></p>
             <div>{ for roots.iter().enumerate().map(render_function) }</div>
             <p class="decision-reason">{ svg::line(&decision.sentence) }</p>
-            <Variables variables={decision.variables.clone()} {lang} />
+            { foldable_variables(&decision.variables, shows_variables, lang) }
         </div>
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct VariablesProps {
-    variables: Vec<FieldChange>,
-    lang: Lang,
-}
-
-/// Shows the variables. The style sheet shows the button that folds them only in a narrow figure.
-#[component]
-fn Variables(VariablesProps { variables, lang }: &VariablesProps) -> Html {
-    let is_open = use_state(|| false);
-    let onclick = {
-        let is_open = is_open.clone();
-        move |_| is_open.set(!*is_open)
-    };
-
+/// Renders the variables, and the button that folds them. The style sheet shows that only in a narrow figure.
+fn foldable_variables(variables: &[FieldChange], is_open: UseStateHandle<bool>, lang: Lang) -> Html {
+    let aria_expanded = is_open.to_string();
+    let onclick = Callback::from(move |_: MouseEvent| is_open.set(!*is_open));
     html! {
         if !variables.is_empty() {
-            <button type="button" class="fold-variables" aria-expanded={is_open.to_string()} {onclick}>
+            <button type="button" class="fold-variables" aria-expanded={aria_expanded} {onclick}>
                 { lang.text(Phrase::CodeVariables) }{ icon::DOWN.view() }
             </button>
             { variable_table(variables) }

@@ -25,27 +25,30 @@ pub(super) struct Focus {
     pub mon: MonId,
     /// Without a function, the view shows the monitor's latest decision.
     function: Option<&'static str>,
-    /// Calls before this event are not shown.
-    first_event: u32,
+    /// Calls before this event are not shown. `None` shows the function's listing without any call.
+    first_event: Option<u32>,
 }
 
 impl Focus {
     /// Follows the call that the current link names, or else the figure's attributes.
     pub(super) fn new(controller: &Controller, code: CodeSpec) -> Self {
         if let Some(call) = controller.linked_call() {
-            return Self::of_target(call.target, call.decision.id.get());
+            return Self::of_target(call.target, Some(call.decision.id.get()));
         }
         // A reader who only scrolls should see the function that the text is about.
-        if code.function.is_none()
+        if let Some(target) = code.opening
             && controller.is_at_opening()
-            && let Some(target) = controller.first_call_target()
         {
-            return Self::of_target(target, u32::MAX);
+            return Self::of_target(target, None);
         }
-        Self { mon: code.mon, function: code.function, first_event: 0 }
+        Self::of_attributes(code)
     }
 
-    const fn of_target(target: CallTarget, first_event: u32) -> Self {
+    const fn of_attributes(code: CodeSpec) -> Self {
+        Self { mon: code.mon, function: code.function, first_event: Some(0) }
+    }
+
+    const fn of_target(target: CallTarget, first_event: Option<u32>) -> Self {
         Self { mon: target.mon, function: Some(target.function), first_event }
     }
 }
@@ -63,6 +66,7 @@ impl DecisionSearch {
     fn latest(&mut self, run: &RunHandle, focus: Focus) -> Option<EventId> {
         let Focus { mon, function, first_event } = focus;
         let Some(function) = function else { return run.with_player(|player| player.latest_decision(mon)) };
+        let first_event = first_event?;
 
         let key = Some((focus, run.revision().history));
         if self.key != key {
@@ -159,8 +163,8 @@ fn decision_or_listing(
 
 fn printed_code(subject: &Subject, code: CodeSpec, lang: Lang) -> Html {
     let focus = match subject.call {
-        Some(call) => Focus::of_target(call.target, 0),
-        None => Focus { mon: code.mon, function: code.function, first_event: 0 },
+        Some(call) => Focus::of_target(call.target, Some(0)),
+        None => Focus::of_attributes(code),
     };
     let run = RunHandle::for_figure(subject.player.clone());
     let event = DecisionSearch::default().latest(&run, focus);

@@ -4,9 +4,9 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
-use monscope_core::figure::calls::{self, CallTarget};
+use monscope_core::figure::calls::FunctionCall;
 use monscope_core::figure::clip::Clip;
-use monscope_core::figure::cue::{Cue, Position as RunPosition};
+use monscope_core::figure::cue::{Cue, FigurePosition};
 use monscope_core::figure::links::LinkAttributes;
 use monscope_core::figure::planner::{Plan, Planner};
 use monscope_core::figure::spec::FigureSpec;
@@ -157,12 +157,8 @@ impl Controller {
     }
 
     /// Returns the call that the last link names.
-    pub(crate) fn linked_call(&self) -> Option<calls::Call> {
-        self.cue()?.call
-    }
-
-    pub(crate) fn first_call_target(&self) -> Option<CallTarget> {
-        self.planner.borrow().first_call_target()
+    pub(crate) fn linked_call(&self) -> Option<FunctionCall> {
+        self.cue()?.call()
     }
 
     /// Whether the figure shows its original scenario at `from`.
@@ -378,9 +374,9 @@ impl Controller {
     }
 
     /// Returns a copy of the run, from which a link can be planned.
-    fn position(&self) -> RunPosition {
+    fn position(&self) -> FigurePosition {
         let call = self.linked_call().filter(|call| call.decision.at == self.run.now());
-        self.run.phases(|phases, player| RunPosition { player: player.clone(), phases: phases.clone(), call })
+        self.run.phases(|phases, player| FigurePosition { player: player.clone(), phases: phases.clone(), call })
     }
 
     /// Brings the run to the start of a link, with its actions applied, and stores its cue.
@@ -417,7 +413,7 @@ impl Controller {
         self.run.with_player(|player| clip.reading_time_ms(player, self.lang))
     }
 
-    fn restore(&self, position: &RunPosition) {
+    fn restore(&self, position: &FigurePosition) {
         self.run.restore(position.player.clone(), position.phases.clone());
     }
 
@@ -504,7 +500,7 @@ impl Controller {
             }
         }
         // Playback has also run the later events of the same instant.
-        if let Some(call) = cue.as_ref().and_then(|cue| cue.call) {
+        if let Some(call) = cue.as_ref().and_then(|cue| cue.call()) {
             self.run.go_to_decision(&call.decision);
         }
 

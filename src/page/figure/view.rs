@@ -20,9 +20,9 @@ pub(super) struct ViewProps {
 #[component]
 pub(super) fn View(ViewProps { controller, ring }: &ViewProps) -> Html {
     let lang = controller.lang;
-    let (selected_mon, mentioned_mon, opened_phase) = use_controller(controller, |controller| {
-        let opened_phase = controller.cue().and_then(|cue| Some((cue.final_phase()?, cue.clip.start()..=cue.stop)));
-        (followed_mon(controller), controller.mentioned_mon(), opened_phase)
+    let (selected_mon, mentioned_mon, linked_phase) = use_controller(controller, |controller| {
+        let linked_phase = controller.cue().and_then(|cue| Some((cue.linked_phase()?, cue.clip.start()..=cue.stop)));
+        (followed_mon(controller), controller.mentioned_mon(), linked_phase)
     });
 
     let highlights = Highlights { selected_mon, mentioned_mon, ..Highlights::default() };
@@ -36,7 +36,7 @@ pub(super) fn View(ViewProps { controller, ring }: &ViewProps) -> Html {
         if let Some(ring) = ring {
             <div class="ring">{ Html::VRef(ring.element().clone().into()) }</div>
         } else {
-            <SequenceDiagram run={controller.run.clone()} {lang} {opened_phase}
+            <SequenceDiagram run={controller.run.clone()} {lang} {linked_phase}
                 highlighted_mon={mentioned_mon.or(selected_mon)} />
         }
     }

@@ -60,9 +60,10 @@ pub(super) struct SequenceProps {
     pub lang: Lang,
     #[prop_or_default]
     pub highlighted_mon: Option<MonId>,
-    /// A phase, and the period in which to look for it. If one row summarizes its messages, that row starts expanded.
+    /// The phase that a figure's link is about, and the period up to the link's stop. If one row summarizes the
+    /// phase's messages, that row starts expanded.
     #[prop_or_default]
-    pub opened_phase: Option<(PhaseKind, RangeInclusive<Time>)>,
+    pub linked_phase: Option<(PhaseKind, RangeInclusive<Time>)>,
     /// Receives the event of a selected row, after the clock has moved to it.
     #[prop_or_default]
     pub on_select: Callback<EventId>,
@@ -76,7 +77,7 @@ pub(super) fn SequenceDiagram(props: &SequenceProps) -> Html {
     let (width, text_scale) = use_measurements(&node);
     let sequence = use_current_sequence(run);
     let is_touch = *use_memo((), |()| has_coarse_pointer());
-    let opened_row = props.opened_phase.as_ref().and_then(|(kind, period)| sequence.group_row(*kind, period));
+    let opened_row = props.linked_phase.as_ref().and_then(|(kind, period)| sequence.group_row(*kind, period));
     let expanded_events = use_expanded_events(opened_row);
     let options =
         SequenceOptions { width, text_scale, lang, is_touch, expanded_rows: Some((*expanded_events).clone()) };
@@ -85,8 +86,11 @@ pub(super) fn SequenceDiagram(props: &SequenceProps) -> Html {
     });
 
     let row_areas = &drawing.layout.areas;
-    let (current_area_index, last_click) = use_current_area(run, &sequence, row_areas);
-    use_element(&node, (current_area_index, drawing.layout.size), |scroller: Element| reveal_current_row(&scroller));
+    let (current_area_index, last_click) = use_current_area(props, &sequence, row_areas);
+    let last_area_index = current_area_index.map(|index| last_area_of(index, row_areas));
+    use_element(&node, (current_area_index, drawing.layout.size), move |scroller: Element| {
+        reveal_current_row(&scroller, last_area_index?)
+    });
 
     let render_highlight = |view_box: &str| {
         let shapes = drawing.layout.column_highlight(props.highlighted_mon?)?;
@@ -133,9 +137,13 @@ fn use_current_sequence(run: &RunHandle) -> Rc<Sequence> {
 /// Returns the events that identify the expanded rows. When `opened_row` changes, it becomes the only one.
 #[hook]
 fn use_expanded_events(opened_row: Option<u32>) -> UseStateHandle<BTreeSet<u32>> {
-    let expanded_events = use_state_eq(BTreeSet::new);
+    let expanded_events = use_state(BTreeSet::new);
     let setter = expanded_events.setter();
-    use_effect_with(opened_row, move |opened_row| setter.set(opened_row.iter().copied().collect()));
+    use_effect_with(opened_row, move |opened_row| {
+        let mut events = BTreeSet::new();
+        events.extend(opened_row);
+        setter.set(events);
+    });
     expanded_events
 }
 
@@ -155,12 +163,17 @@ struct RowClick {
 /// Returns the index of the area to highlight, and a setter for the latest click.
 #[hook]
 fn use_current_area(
-    run: &RunHandle,
+    props: &SequenceProps,
     sequence: &Sequence,
     areas: &[SequenceArea],
 ) -> (Option<usize>, UseStateSetter<Option<RowClick>>) {
+    let run = &props.run;
     let position = use_run(run, run_position);
-    let current_row = run.phases(|phases, player| sequence.current_row(phases, player));
+    let current_row = run.phases(|phases, player| match &props.linked_phase {
+        // A victory can still be arriving when the recovery has begun.
+        Some((kind, period)) if *period.end() == player.now() => sequence.current_row_in(*kind, player),
+        _ => sequence.current_row(phases, player),
+    });
     // Remember the clicked row, so that it is the one highlighted when several rows share an instant.
     let last_click = use_state(|| None::<RowClick>);
 
@@ -240,18 +253,32 @@ fn use_measurements(node: &NodeRef) -> (f32, f32) {
     *measurements
 }
 
-/// Scrolls the current row to the middle, unless it is visible.
-fn reveal_current_row(scroller: &Element) -> Option<()> {
-    let row = scroller.query_selector("[aria-current]").ok()??.get_bounding_client_rect();
+/// Returns the index of the last message of an expanded row. Any other area is its own last one.
+fn last_area_of(index: usize, areas: &[SequenceArea]) -> usize {
+    let area = &areas[index];
+    if area.is_expanded != Some(true) {
+        return index;
+    }
+    areas.iter().rposition(|other| other.row == area.row).unwrap_or(index)
+}
+
+/// Scrolls the current row to the middle, unless it is visible. The row extends to the area at `last_area_index`.
+fn reveal_current_row(scroller: &Element, last_area_index: usize) -> Option<()> {
+    let first_area = scroller.query_selector("[aria-current]").ok()??;
+    let last_area = first_area.parent_element()?.children().item(last_area_index as u32)?;
+    let row_top = first_area.get_bounding_client_rect().top();
+    let row_bottom = last_area.get_bounding_client_rect().bottom();
     let header = scroller.first_element_child()?.get_bounding_client_rect();
     let viewport = scroller.get_bounding_client_rect();
 
     // The header is usually sticky, and then covers the top of the viewport.
     let top = header.bottom().max(viewport.top());
     let bottom = viewport.bottom();
-    if row.top() < top || row.bottom() > bottom {
-        let offset_from_center = (row.top() + row.bottom() - top - bottom) / 2.0;
-        scroll_down_by(scroller, offset_from_center / f64::from(rendered_scale(scroller)));
+    if row_top < top || row_bottom > bottom {
+        let offset_from_center = (row_top + row_bottom - top - bottom) / 2.0;
+        // If an expanded row does not fit, its beginning matters most.
+        let offset = offset_from_center.min(row_top - top);
+        scroll_down_by(scroller, offset / f64::from(rendered_scale(scroller)));
     }
     Some(())
 }

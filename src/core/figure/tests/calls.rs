@@ -33,7 +33,7 @@ fn links_follow_an_election_from_call_to_call() {
         for (index, target) in targets.iter().enumerate() {
             let mut player = spec.new_player();
             let cue = click(&spec, &links, index, &mut player).expect(target).cue;
-            let call = cue.call.expect("a call");
+            let call = cue.call().expect("a call");
             assert!(target.starts_with(call.target.function) && call.decision.mon == Some(call.target.mon), "{target}");
             assert_eq!((cue.start, cue.stop), (previous_stop, call.decision.at), "{target}");
             assert_eq!(call.target.find_latest(&player, 0), Some(call), "{target}: the code view shows this call");
@@ -46,7 +46,8 @@ fn links_follow_an_election_from_call_to_call() {
 fn a_later_call_of_the_same_decision_counts_as_the_next_one() {
     let links = failover_links(&["expire on b", "victory on b", "win_election on b", "handle_victory on c"]);
     let (spec, links) = parse("monitors 3", STEPS, &Vec::from_iter(links.iter().map(Vec::as_slice)));
-    let decision = |index| click(&spec, &links, index, &mut spec.new_player()).ok()?.cue.call.map(|it| it.decision.id);
+    let decision =
+        |index| click(&spec, &links, index, &mut spec.new_player()).ok()?.cue.call().map(|it| it.decision.id);
     assert!(decision(0).is_some() && decision(0) == decision(1) && decision(1) == decision(2));
     assert!(decision(2) < decision(3));
 }
@@ -67,7 +68,7 @@ fn the_same_link_twice_shows_two_calls_and_stops_between_simultaneous_ones() {
 fn a_call_at_the_instant_of_the_start_or_of_an_action_is_found() {
     let exit: Attributes<'_> = &[("data-do", "quorum exit a"), ("data-play", "quorum_exit on a")];
     let cases: [(&str, &str, Attributes<'_>, &str); 3] = [
-        ("monitors 3", "0s", &[("data-play", "Monitor::bootstrap() on mon.b")], "mon.b calls `bootstrap` at 0s."),
+        ("monitors 3", "0s", &[("data-play", "Monitor::bootstrap(int a) on mon.b")], "mon.b calls `bootstrap` at 0s."),
         ("monitors 3", "10s", exit, "mon.a calls `quorum_exit` at 10s."),
         ("monitors 3\nat 10s quorum exit a", "10s", &[("data-play", "start on a")], "mon.a calls `start` at 10s."),
     ];
@@ -83,15 +84,15 @@ fn a_link_goes_back_to_a_call_that_a_conclusion_has_passed() {
         let (spec, links) = parse("monitors 3", attributes, &[KILL_A, &[("data-play", "defer on c")]]);
         let cue = click(&spec, &links, 1, &mut spec.new_player()).expect("a valid link").cue;
         assert_eq!(cue.start, spec.from, "it plays from the action");
-        assert!(cue.call.is_some_and(|call| call.decision.peer == Some(MonId(1))), "{cue:?}");
+        assert!(cue.call().is_some_and(|call| call.decision.peer == Some(MonId(1))), "{cue:?}");
     }
 }
 
 #[test]
 fn the_checker_names_the_monitors_that_make_a_missing_call() {
     let cases: [(&str, &[&str], &str); 8] = [
-        ("monitors 4", &["defer on b"], "mon.b does not call `defer` from 10s on; it is called by mon.c, mon.d"),
-        ("monitors 3", &["handle_nak on b"], "does not call `handle_nak` from 10s on; no other monitor does"),
+        ("monitors 4", &["defer on b"], "found no call of `defer` on mon.b from 10s on; it is called by mon.c, mon.d"),
+        ("monitors 3", &["handle_nak on b"], "`handle_nak` on mon.b from 10s on; nor on another monitor"),
         ("monitors 3", &["victory on b", "expire on b"], "move this link up"),
         ("monitors 3", &["defer"], "as in `defer on b`"),
         ("monitors 3", &["victory b"], "as in `victory on b`"),
@@ -123,4 +124,41 @@ fn paper_shows_the_first_call() {
         parse("monitors 3", &[("steps", ""), ("view", "code")], &[KILL_A, &[("data-play", "defer on c")]]);
     let call = Subject::find(&spec, &links).and_then(|subject| subject.call);
     assert_eq!(call.map(|call| call.target.function), Some("defer"));
+}
+
+#[test]
+fn a_link_never_goes_back_to_a_call_before_the_last_action() {
+    let victory: Attributes<'_> = &[("data-play", "victory on b")];
+    let report = check("monitors 3", STEPS, &[&[KILL_A, victory].concat(), &[("data-do", "kill b")], victory]);
+    assert_eq!(Vec::from_iter(report.findings.iter().map(|finding| finding.link)), [Some(2)]);
+}
+
+#[test]
+fn the_caption_of_a_call_is_about_its_monitor() {
+    for (text, view) in [("monitors 5", "cluster"), ("monitors 5", "code"), ("monitors 5\nhide epochs", "sequence")] {
+        for (function, name) in ["bootstrap", "defer", "handle_victory"].into_iter().zip(["c", "d", "e"]) {
+            let target = format!("{function} on {name}");
+            let attributes = [STEPS, &[("view", view)]].concat();
+            let (spec, links) = parse(text, &attributes, &[&[("data-do", "kill a"), ("data-play", &target)]]);
+            let mut player = spec.new_player();
+            let cue = click(&spec, &links, 0, &mut player).expect("a valid step").cue;
+
+            let caption = cue.clip.caption(&player, &Phases::analyzed(&player), Lang::En).text();
+            assert!(caption.contains(&format!("mon.{name}")), "{view}, {target}: {caption}");
+            assert!(!text.contains("hide") || !caption.contains("epoch"), "{caption}");
+        }
+    }
+}
+
+#[test]
+fn a_code_view_takes_its_defaults_from_the_links() {
+    let links = failover_links(&["lease_timeout on c", "defer on c", "victory on b"]);
+    let links = Vec::from_iter(links.iter().map(Vec::as_slice));
+    let code = |attributes: Attributes<'_>| {
+        let (spec, _) = parse("monitors 4", &[attributes, &[("view", "code")]].concat(), &links);
+        spec.code().map(|code| (code.mon.0, code.opening.map(|target| target.function)))
+    };
+    assert_eq!(code(&[]), Some((2, Some("defer"))));
+    assert_eq!(code(&[("function", "victory")]), Some((1, None)));
+    assert_eq!(code(&[("function", "start")]), Some((3, None)));
 }

@@ -19,13 +19,17 @@ const LINKS: [Attributes<'_>; 12] = [
 ];
 
 /// Plans the steps up to `index`, and builds the phases anew for each.
-fn plan_from_scratch(spec: &FigureSpec, links: &[LinkAttributes], index: usize) -> Result<(Cue, Position), DocError> {
-    let mut position = Position::opening(spec);
+fn plan_from_scratch(
+    spec: &FigureSpec,
+    links: &[LinkAttributes],
+    index: usize,
+) -> Result<(Cue, FigurePosition), DocError> {
+    let mut position = FigurePosition::opening(spec);
     let mut result = None;
     for link in &links[..=index] {
         let link = link.parse(&spec.scenario)?;
         if link.resets {
-            position = Position::opening(spec);
+            position = FigurePosition::opening(spec);
         }
         position.phases = Phases::new(&position.player);
         let played = Cue::new(spec, &link, &position);
@@ -84,7 +88,7 @@ fn a_link_with_an_action_plays_from_it_to_the_first_such_phase() {
     let action_at = Time::from_ms(10_000);
 
     let vote = cue("kill a", "vote");
-    assert_eq!((vote.start, vote.final_phase()), (action_at, Some(Vote)));
+    assert_eq!((vote.start, vote.linked_phase()), (action_at, Some(Vote)));
     // mon.a proposes once more before it stops participating. The round that mon.b wins begins 6 s later.
     let proposal = cue("quorum exit a", "propose");
     assert!(proposal.start == action_at && proposal.stop < Time::from_ms(11_000), "{proposal:?}");

@@ -178,7 +178,11 @@ impl Sequence {
 
     /// Returns the index of the row that corresponds to the current playback position.
     pub fn current_row(&self, phases: &Phases, player: &Player) -> Option<usize> {
-        let phase = phases.all().get(phases.current_index(player))?.kind;
+        self.current_row_in(phases.all().get(phases.current_index(player))?.kind, player)
+    }
+
+    /// Like [`Self::current_row`], but the caller says which phase the run is in.
+    pub fn current_row_in(&self, phase: PhaseKind, player: &Player) -> Option<usize> {
         let is_reached =
             |row: &Row| row.event.get() <= player.world().last_event() && (!row.is_gap() || row.at < player.now());
         let reached_rows = &self.rows[..=self.rows.iter().rposition(is_reached)?];
