@@ -21,6 +21,7 @@ use crate::scenario::mistakes::{
 };
 use crate::scenario::syntax::{DocError, Node, Position, Value};
 use crate::scenario::{Expect, Scenario, When};
+use crate::sim::{Action, World};
 use crate::text::{Lang, LocalizedText, Phrase};
 
 /// The number of simulation steps after which the remaining `expect` lines are reported as unchecked.
@@ -212,7 +213,7 @@ fn check_link(
 
     let Plan { start, cue, end } = planner.plan(spec, index, &|| position.clone())?;
     let start_world = start.as_ref().unwrap_or(position).player.world();
-    if link.actions.first().is_some_and(|action| start_world.is_redundant(action)) {
+    if link.actions.first().is_some_and(|action| has_no_effect(action, start_world)) {
         warn("data-do", Phrase::FigureRedundantAction);
     }
     *position = end;
@@ -235,6 +236,14 @@ fn check_link(
     let summary = call.summary(player, lang).text();
     let explanation = if caption == summary { call.explanation(player, lang).map(|line| line.text()) } else { None };
     Ok(Some([summary, explanation.unwrap_or(caption)].join(" ")))
+}
+
+fn has_no_effect(action: &Action, world: &World) -> bool {
+    match action {
+        // Even a monitor that is already participating calls an election.
+        Action::QuorumEnter(mon) => !world.is_running(*mon),
+        _ => world.is_redundant(action),
+    }
 }
 
 /// Finds the false `expect` lines and probable mistakes of a scenario. `text` is empty for a built-in one.

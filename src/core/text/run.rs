@@ -206,7 +206,7 @@ phrases! {
     LogBoots = "starts",
     LogExits = "the process exits",
     LogExit = "leaves the quorum",
-    LogEnter = "rejoins the quorum",
+    LogEnter = "is told to enter the quorum",
     LogShutdown = "shuts down",
     LogAsked = "receives an update request",
     LogWrites = "finishes writing to its store",

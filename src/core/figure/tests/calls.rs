@@ -162,3 +162,12 @@ fn a_code_view_takes_its_defaults_from_the_links() {
     assert_eq!(code(&[("function", "victory")]), Some((1, None)));
     assert_eq!(code(&[("function", "start")]), Some((3, None)));
 }
+
+#[test]
+fn quorum_enter_calls_an_election_on_a_monitor_that_has_not_exited() {
+    let enter: Attributes<'_> = &[("data-do", "quorum enter c"), ("data-play", "start on c")];
+    let report = check("monitors 3", STEPS, &[enter]);
+    assert_eq!(report.findings, []);
+    assert!(report.captions[0].as_ref().is_some_and(|text| !text.contains("again")), "{report:?}");
+    assert_eq!(check("monitors 3\nat 5s kill c", STEPS, &[&enter[..1]]).findings.len(), 1);
+}
