@@ -111,7 +111,7 @@ test("the tab keeps following its monitor during playback, up to a breakpoint", 
     await page.button("Play").click();
     await code(page).getByText("at 12.000 s").waitFor();
     await page.button("Play").waitFor();
-    await expectDecision(page, /^mon\.c: rejoins the quorum/);
+    await expectDecision(page, /^mon\.c: is told to enter the quorum/);
     page.assertNoComplaints();
   }));
 
