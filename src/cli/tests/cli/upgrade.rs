@@ -156,6 +156,8 @@ fn either_version_of_an_interrupted_upgrade_is_replaced() {
     let record = fs::read_to_string(format!("{STORED_DIR}/embed-record-1/unreleased-interrupted.txt"));
     folder.write(RECORD, &record.expect("a stored record"));
     folder.write("course/topics.txt", "release 2\n");
+    // This script bundles the fixture's files, whose list has changed since the record was stored.
+    folder.remove("monscope-offline-figure.js");
 
     assert!(!folder.upgrade(3).contains("kept"));
     assert_eq!([folder.read(LESSON), folder.read("course/topics.txt")], ["release 3\n"; 2]);
