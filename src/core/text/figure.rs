@@ -20,8 +20,8 @@ phrases! {
     FigureNoNextCall = "found no call of `{function}` on {mon} from {time} on; {callers}",
     FigureCallers = "it is called by {mons}",
     FigureNoCallers = "nor on another monitor",
-    FigureCallPassed = "{error}. Its call at {time} does not come after the previous link's call; move this link up, or \
-        give it `data-reset` and the earlier `data-do`",
+    FigureCallPassed = "{error}. Its call at {time} does not come after the previous link's call; move this link up, \
+        or give it `data-reset` and the earlier `data-do`",
     FigureNoteSkipped = "no step shows the note at {time}; move the note, or set `data-play` to a later time",
     FigureNoteNeedsSteps = "the note at {time} is hidden after a `data-do` link; add `steps` to the figure",
     FigurePhase = "a phase",

@@ -68,9 +68,9 @@ fn the_same_link_twice_shows_two_calls_and_stops_between_simultaneous_ones() {
 fn a_call_at_the_instant_of_the_start_or_of_an_action_is_found() {
     let exit: Attributes<'_> = &[("data-do", "quorum exit a"), ("data-play", "quorum_exit on a")];
     let cases: [(&str, &str, Attributes<'_>, &str); 3] = [
-        ("monitors 3", "0s", &[("data-play", "Monitor::bootstrap(int a) on mon.b")], "mon.b calls `bootstrap` at 0s."),
-        ("monitors 3", "10s", exit, "mon.a calls `quorum_exit` at 10s."),
-        ("monitors 3\nat 10s quorum exit a", "10s", &[("data-play", "start on a")], "mon.a calls `start` at 10s."),
+        ("monitors 3", "0s", &[("data-play", "Monitor::bootstrap(int a) on mon.b")], "mon.b calls bootstrap at 0s."),
+        ("monitors 3", "10s", exit, "mon.a calls quorum_exit at 10s."),
+        ("monitors 3\nat 10s quorum exit a", "10s", &[("data-play", "start on a")], "mon.a calls start at 10s."),
     ];
     for (text, from, link, expected) in cases {
         let report = check(text, &[("steps", ""), ("from", from)], &[link]);

@@ -1,9 +1,8 @@
 //! Tests of the actions with `*`, which a click on a monitor applies.
 
-use super::{Attributes, STRETCH, check, parse_figure};
+use super::{Attributes, STRETCH, check, clip_of, parse_figure};
 use crate::figure::actions::{action_label, parse_actions};
 use crate::figure::check::FindingKind;
-use crate::figure::clip::Clip;
 use crate::figure::spec::FigureSpec;
 use crate::mon::{MonId, Span};
 use crate::player::Player;
@@ -51,7 +50,7 @@ fn each_pair_of_opposite_actions_toggles_on_the_leader_and_on_a_peon() {
             let mut applied = Vec::new();
             for _ in 0..4 {
                 applied.push(click(&spec, &mut player, mon).expect(list));
-                player.seek(Clip::new(&spec, &player).end());
+                player.seek(clip_of(&spec, &player).end());
             }
 
             assert!(pair.iter().all(|action| applied[..2].contains(action)), "{list}: {applied:?}");
