@@ -30,7 +30,7 @@ export async function measureFigureLinks(browser, origin, isSmokeTest) {
     const body = articleWith(scenario, linkCount);
     await page.route("**/links.html", (route) => route.fulfill({ contentType: "text/html", body }));
     await page.goto(`${origin}/links.html`);
-    await page.getByRole("button", { name: "Play" }).waitFor();
+    await page.getByRole("button", { name: "Play", exact: true }).waitFor();
     console.log(`${linkCount} links, ${name}`, await page.evaluate(timeClicks));
     await page.close();
   }
