@@ -72,6 +72,7 @@ test("a call that accepts the victory highlights that row, and an opened row is 
     await page.advance(20_000, 100);
     assert.match(await figure.locator("rect[aria-current]").getAttribute("aria-label"), /victory/);
     assert.match(await figure.getByRole("note").textContent(), /mon\.e/);
+    assert.match(await figure.getByRole("slider").getAttribute("aria-valuetext"), /Victory/);
 
     await page.page.getByRole("link", { name: "Recover" }).click();
     await page.advance(5_000, 100);

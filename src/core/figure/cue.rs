@@ -2,7 +2,7 @@
 
 use super::calls::{CallTarget, FunctionCall, SearchStart};
 use super::claim::seconds;
-use super::clip::{Clip, ClipSegment, PhaseChoice, clip_start};
+use super::clip::{Clip, PhaseChoice, clip_start};
 use super::links::{PlayTarget, ProseLink};
 use super::spec::{FigureSpec, attribute_error, check_reachable};
 use crate::mon::{Kind, Time};
@@ -40,7 +40,7 @@ pub struct Cue {
     pub start: Time,
     pub stop: Time,
     /// The phase that the link names.
-    pub phase: Option<ClipSegment>,
+    phase: Option<PhaseKind>,
     /// The claims of `data-expect` that do not hold when the link stops.
     pub false_claims: Vec<DocError>,
 }
@@ -93,7 +93,7 @@ impl Cue {
 
     /// Returns the phase that the link names, or the one whose message its call handles.
     pub fn linked_phase(&self) -> Option<PhaseKind> {
-        let Some(call) = self.call() else { return self.phase?.kind };
+        let Some(call) = self.call() else { return self.phase };
         match call.decision.message? {
             Kind::Probe | Kind::ProbeReply => Some(PhaseKind::Probe),
             Kind::Victory => Some(PhaseKind::Victory),
@@ -156,7 +156,7 @@ impl Cue {
             return Err(attribute_error("data-play", Phrase::FigureNoPhase.with("phase", kind.label())));
         };
         let start = if has_actions { player.now() } else { segment.start };
-        Ok(Self { phase: Some(segment), ..Self::from_range(clip, start, stop) })
+        Ok(Self { phase: Some(kind), ..Self::from_range(clip, start, stop) })
     }
 
     fn until_call(

@@ -143,10 +143,10 @@ impl Controller {
     pub(crate) fn current_segment_index(&self) -> usize {
         let clip = self.clip();
         let now = self.run.now();
-        let linked_segment = self.cue().and_then(|cue| cue.phase).filter(|segment| segment.end == now);
+        let Some(linked_phase) = self.cue().and_then(|cue| cue.linked_phase()) else { return clip.index_at(now) };
         clip.segments()
             .iter()
-            .position(|segment| Some(*segment) == linked_segment)
+            .position(|segment| segment.kind == Some(linked_phase) && segment.end == now)
             .unwrap_or_else(|| clip.index_at(now))
     }
 
