@@ -85,6 +85,23 @@ describe("the book", () => {
       }));
   }
 
+  test("with reduced motion, the menu bar does not cover a figure to which a link scrolls up", () =>
+    withPage({ viewport: { width: 360, height: 640 }, reducedMotion: "reduce" }, async (page) => {
+      await open(page, "election");
+      const element = page.page.locator("mon-figure#election");
+      await start(page, element);
+      const link = page.page.locator('a[data-play="handle_ack on b"]');
+      const nextFrame = () => page.page.evaluate(() => new Promise(requestAnimationFrame));
+      await link.evaluate((anchor) => anchor.scrollIntoView({ block: "center" }));
+      await nextFrame();
+      await link.click();
+      await nextFrame();
+
+      const bar = await page.page.locator("#mdbook-menu-bar").boundingBox();
+      const figure = await element.boundingBox();
+      assert.ok(bar.y + bar.height <= figure.y + 1, `the bar is at ${bar.y}, and the figure at ${figure.y}`);
+    }));
+
   test("Play repeats a figure's event, and its arrow keys do not change the chapter", () =>
     withPage({}, async (page) => {
       await open(page, "election");
