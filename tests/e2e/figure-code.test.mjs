@@ -156,11 +156,9 @@ test("a link shows its function, then its call and its monitor, in any order", (
     await page.expectVisible(page.page.getByText("Waiting for mon.c to call this function."));
     assert.deepEqual(await shownFunctions(page), ["Elector::defer(who)"]);
 
-    for (const [name, signature, mon, at] of [
-      ["mon.b declares victory", "Elector::victory", "mon.b", 24_900],
-      ["mon.c defers", "Elector::defer(who)", "mon.c", 20_000],
-      ["mon.b declares victory", "Elector::victory", "mon.b", 24_900],
-    ]) {
+    const victory = { name: "mon.b declares victory", signature: "Elector::victory", mon: "mon.b", at: 24_900 };
+    const defer = { name: "mon.c defers", signature: "Elector::defer(who)", mon: "mon.c", at: 20_000 };
+    for (const { name, signature, mon, at } of [victory, defer, victory]) {
       await page.page.getByRole("link", { name }).click();
       await page.expectVisible(page.page.getByText(`Waiting for ${mon}`));
       assert.deepEqual(await shownFunctions(page), [signature]);

@@ -48,7 +48,7 @@ test("a link that plays the probes or the recovery opens that row", () =>
     const figure = page.page.getByRole("figure");
     const openRows = figure.getByRole("button", { expanded: true });
 
-    for (const [name, expected] of [["Probe", /probe/i], ["Defer", /^$/], ["Recover", /collect/]]) {
+    for (const [name, expected] of Object.entries({ Probe: /probe/i, Defer: /^$/, Recover: /collect/ })) {
       await page.page.getByRole("link", { name }).click();
       await page.advance(20_000, 100);
       const labels = await openRows.evaluateAll((rows) => rows.map((row) => row.ariaLabel));
