@@ -94,8 +94,11 @@ impl Cue {
     /// Returns the phase that the link names, or the one whose message its call handles.
     pub fn linked_phase(&self) -> Option<PhaseKind> {
         let Some(call) = self.call() else { return self.phase };
+        let function = call.target.function;
         match call.decision.message? {
-            Kind::Probe | Kind::ProbeReply => Some(PhaseKind::Probe),
+            // These messages also lead to calls that begin the next phase, such as `start` and `victory`.
+            Kind::Probe | Kind::ProbeReply if function.starts_with("handle_probe") => Some(PhaseKind::Probe),
+            Kind::Ack if function.ends_with("_ack") => Some(PhaseKind::Vote),
             Kind::Victory => Some(PhaseKind::Victory),
             Kind::Collect | Kind::Last => Some(PhaseKind::Recover),
             _ => None,

@@ -171,3 +171,19 @@ fn quorum_enter_calls_an_election_on_a_monitor_that_has_not_exited() {
     assert!(report.captions[0].as_ref().is_some_and(|text| !text.contains("again")), "{report:?}");
     assert_eq!(check("monitors 3\nat 5s kill c", STEPS, &[&enter[..1]]).findings.len(), 1);
 }
+
+#[test]
+fn only_the_handler_of_a_message_stays_in_its_phase() {
+    let cases = [
+        ("handle_probe_reply on a", Some(Probe)),
+        ("start on a", None),
+        ("handle_ack on a", Some(Vote)),
+        ("victory on a", None),
+        ("handle_victory on b", Some(Victory)),
+    ];
+    for (target, expected) in cases {
+        let (spec, links) = parse("monitors 3", &[("steps", ""), ("from", "0s")], &[&[("data-play", target)]]);
+        let plan = click(&spec, &links, 0, &mut spec.new_player()).expect(target);
+        assert_eq!(plan.cue.linked_phase(), expected, "{target}");
+    }
+}
