@@ -211,3 +211,12 @@ test("on a phone, the link and the code fit on one screen, and the variables are
     await button(page, "Variables").tap();
     await page.expectVisible(variable);
   }));
+
+test("a figure that opens at the instant of its first call does not wait for it", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const link = '<a href="#f" data-play="bootstrap on a">mon.a starts</a>';
+    await open(page, link + figureWith('steps view="code" from="0s"'));
+    await page.ready();
+    await page.expectVisible(listing(page, "Monitor::bootstrap").locator(".reached").first());
+    assert.equal(await page.page.getByText("Waiting for mon.a").count(), 0);
+  }));

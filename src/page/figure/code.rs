@@ -39,7 +39,12 @@ impl Focus {
         if let Some(target) = code.opening
             && controller.is_at_opening()
         {
-            return Self::of_target(target, None);
+            // The call may occur at this very instant, as `bootstrap` does at 0s.
+            let current_decision = controller.run.with_player(|player| {
+                let decision = player.event(player.latest_decision(target.mon)?)?;
+                (decision.at == player.now()).then_some(decision.id.get())
+            });
+            return Self::of_target(target, current_decision);
         }
         Self::of_attributes(code)
     }
