@@ -207,8 +207,8 @@ fn long_names_are_shortened_only_if_they_stay_unique() {
 }
 
 #[test]
-fn a_probing_monitor_says_how_many_peers_it_needs() {
-    for (killed, label) in [("a b c", "needs 1 more peer"), ("a b c d", "needs 2 more peers")] {
+fn a_probing_monitor_says_how_many_replies_it_needs() {
+    for (killed, label) in [("a b c", "needs 1 more reply"), ("a b c d", "needs 2 more replies")] {
         let texts = texts(&gather(&player(&format!("monitors 5\nat 10s kill {killed}"), 30_500)));
         assert!(texts.iter().any(|text| text == label), "{texts:?}");
     }

@@ -57,8 +57,8 @@ phrases! {
     LabelQuorumOf = "quorum of {n}",
     LabelStale = "hasn't noticed",
     LabelLease = "lease timeout {left}",
-    LabelNeedsPeer = "needs 1 more peer",
-    LabelNeedsPeers = "needs {count} more peers",
+    LabelNeedsReply = "needs 1 more reply",
+    LabelNeedsReplies = "needs {count} more replies",
     LabelCopies = "copying the store",
     LabelPaused = "paused",
 

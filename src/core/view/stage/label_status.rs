@@ -105,8 +105,8 @@ fn probing_line(mon: &MonScene, context: LabelContext<'_>) -> Line {
     let count = context.votes_needed().saturating_sub(mon.outside_quorum);
     let phrase = match count {
         0 => return Line::default(),
-        1 => Phrase::LabelNeedsPeer,
-        _ => Phrase::LabelNeedsPeers,
+        1 => Phrase::LabelNeedsReply,
+        _ => Phrase::LabelNeedsReplies,
     };
     context.hidden.reword(phrase).with("count", count as u64).line(context.lang)
 }

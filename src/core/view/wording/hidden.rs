@@ -23,7 +23,7 @@ const fn replacements(concept: Concept) -> &'static [(Phrase, Phrase)] {
         ],
         // These lines explain a state, and are unclear without its word.
         Concept::Roles => {
-            &[(Phrase::LabelNeedsPeer, NOTHING), (Phrase::LabelNeedsPeers, NOTHING), (Phrase::LabelCopies, NOTHING)]
+            &[(Phrase::LabelNeedsReply, NOTHING), (Phrase::LabelNeedsReplies, NOTHING), (Phrase::LabelCopies, NOTHING)]
         }
         Concept::Quorum => &[
             (Phrase::LabelQuorum, NOTHING),
