@@ -140,7 +140,7 @@ test("the scenarios in the site's manual are live figures, in both languages", (
       ["election.zh", "播放", "mon.a 先发起选举"],
     ]) {
       await page.page.goto(`${page.origin}/docs/monscope/manual/${chapter}.html`);
-      const figure = page.page.locator("mon-figure").first();
+      const figure = page.page.locator(".scenario mon-figure").first();
       await figure.scrollIntoViewIfNeeded();
       await figure.getByRole("note").filter({ hasText: note }).waitFor();
       await figure.getByRole("button", { name: play, exact: true }).waitFor();
