@@ -7,7 +7,7 @@ endif
 .PHONY: help run serve test setup build build-quick dist release try examples fmt lint lint-installer doc test-all \
 	test-long test-wasm test-sphinx test-page test-page-long test-optimized test-browsers \
 	test-ceph examples-all branches bench test-exhaustive bench-page \
-	bench-smoke lint-native lint-web lint-shell shots book figures links clean check notices test-classroom \
+	bench-smoke lint-native lint-web lint-shell shots book figures links clean notices test-classroom \
 	test-variants test-install lint-sources lint-format lint-js lint-python lint-collection-scripts
 
 # A release requires tools that were built with their lock files. This is not a variable of the target `release`,
@@ -123,10 +123,6 @@ examples-all: export MONSCOPE_ALL_EXAMPLES := 1
 examples-all: setup-docs dist ## build and test all example sites, including the slow ones
 	.ci/examples
 	$(env) $(page_tests) ./embeds.test.mjs
-
-check: setup-run ## check that the CLI and the page compile with the installed Rust version
-	$(env) cargo check --locked --package monscope --features skip-page
-	$(env) cargo check --locked $(wasm)
 
 fmt: ## format the Rust code
 	$(env) cargo fmt --all

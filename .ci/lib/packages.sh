@@ -5,8 +5,6 @@
 missing_packages() {
   have cc || printf '%s\n' gcc libc6-dev
   ! needs ceph || missing_ceph_packages
-  ! needs node || have node || echo nodejs
-  ! needs node || have npm || echo npm
   ! needs python || python3 -c 'import ensurepip, venv' 2>/dev/null || echo python3-venv
   ! needs shellcheck || have shellcheck || echo shellcheck
   needs chromium || return 0

@@ -120,8 +120,8 @@ cargo_tool() {
 }
 
 # missing_dependency LOG: prints the locked dependency that the registry lacks, or nothing if Cargo failed for another
-# reason. Cargo's status is the same for all errors, so this matches the messages of Cargo 1.88 to 1.96: for a version
-# that is not in the index, for a crate that is not in the index, and for a file that is not on the server.
+# reason. Cargo's status is the same for all errors, so this matches its messages: for a version that is not in the
+# index, for a crate that is not in the index, and for a file that is not on the server.
 # shellcheck disable=SC2016 # The backticks are Cargo's.
 missing_dependency() {
   # Offline, Cargo has the same messages for a version that it has not downloaded yet.

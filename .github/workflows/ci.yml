@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 150
     # `.ci/setup` installs Debian 12 packages. Rust is pinned, because each release adds Clippy lints.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v5
@@ -26,7 +26,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - uses: actions/cache@v5
         with:
           path: ~/.cache/monscope/tools

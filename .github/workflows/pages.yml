@@ -18,23 +18,22 @@ jobs:
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - uses: actions/cache@v5
         with:
           path: ~/.cache/monscope/tools
           key: pages-locked-tools-${{ hashFiles('.ci/versions') }}
       - run: make build
         env:
-          # Published files are built only with locked tools, and with the container's Rust.
+          # Published files are built only with locked tools.
           MONSCOPE_LOCKED: "1"
-          MONSCOPE_ROAD: rustup
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

@@ -15,7 +15,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v5
@@ -23,12 +23,11 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: make release try
         env:
-          # Published files are built only with locked tools, and with the container's Rust.
+          # Published files are built only with locked tools.
           MONSCOPE_LOCKED: "1"
-          MONSCOPE_ROAD: rustup
       - uses: actions/upload-artifact@v6
         with:
           name: release

@@ -10,19 +10,15 @@ permissions:
 
 jobs:
   test:
-    name: make ${{ matrix.target }} (Rust ${{ matrix.rust }})
+    name: make ${{ matrix.target }}
     runs-on: ubuntu-latest
     timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { target: test-long, rust: "1.95" }
-          - { target: examples-all, rust: "1.95" }
-          # The minimum Rust version.
-          - { target: check, rust: "1.88" }
+        target: [test-long, examples-all]
     container:
-      image: rust:${{ matrix.rust }}-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v5
@@ -30,7 +26,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       # Debian 12's Hugo is too old for the example's layout. Once Hugo is installed, the tests require its site.
       - name: Install Hugo
         if: matrix.target == 'examples-all'
@@ -48,9 +44,8 @@ jobs:
 
   # The README's two commands, as a new user runs them.
   first-run:
-    name: First run on ${{ matrix.container || matrix.os }} (${{ matrix.serve }})
+    name: First run on ${{ matrix.os }} (${{ matrix.serve }})
     runs-on: ${{ matrix.os }}
-    container: ${{ matrix.container }}
     timeout-minutes: 90
     strategy:
       fail-fast: false
@@ -60,18 +55,15 @@ jobs:
           - { os: macos-latest, serve: make run, test: make test }
           - { os: windows-latest, trunk: pinned, serve: trunk serve, test: cargo test }
           - { os: ubuntu-latest, trunk: newest, serve: trunk serve }
-          - { os: ubuntu-latest, container: "debian:12", road: debian, serve: make run, test: make test }
     defaults:
       run:
         shell: bash
-    env:
-      MONSCOPE_ROAD: ${{ matrix.road }}
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - if: matrix.container
-        run: apt-get update && apt-get install -y --no-install-recommends curl make
+      # The runner's Rust can be older than monscope requires.
+      - run: rustup update --no-self-update stable
       - if: matrix.test
         run: ${{ matrix.test }}
       - if: ${{ !cancelled() && matrix.trunk == 'pinned' }}
@@ -79,10 +71,8 @@ jobs:
           . .ci/versions
           rustup target add wasm32-unknown-unknown
           cargo install --locked "trunk@$TRUNK_VERSION"
-      # The newest Trunk can require the newest Rust.
       - if: matrix.trunk == 'newest'
         run: |
-          rustup update --no-self-update stable
           rustup target add wasm32-unknown-unknown
           cargo install --locked trunk
       - name: Run ${{ matrix.serve }}, and fetch the page's wasm

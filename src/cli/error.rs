@@ -76,6 +76,11 @@ impl Error {
 
     /// Prints the error and returns the exit status.
     pub(crate) fn report(&self) -> ExitCode {
+        self.print();
+        ExitCode::from(Self::EXIT_STATUS)
+    }
+
+    pub(crate) fn print(&self) {
         for Message { text, excerpt } in &self.messages {
             output::error(text);
             for line in excerpt {
@@ -85,7 +90,6 @@ impl Error {
         for advice in &self.help {
             output::help(advice);
         }
-        ExitCode::from(Self::EXIT_STATUS)
     }
 }
 

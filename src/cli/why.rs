@@ -106,7 +106,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let paths_in_messages = if hides_names { Paths::Hidden } else { Paths::Shown };
     let LoadedEvidence { mut input, errors, files_read } = evidence::load(paths, args.zone, window, paths_in_messages);
     for error in &errors {
-        error.report();
+        error.print();
     }
     if input.evidence.is_empty() {
         if files_read == 0 {

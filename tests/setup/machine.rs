@@ -32,7 +32,6 @@ impl Machine {
         }
         // Bash 3.2 lacks these builtins.
         machine.write("bash-env", "enable -n mapfile readarray 2>/dev/null || true");
-        machine.write("packages/bash", "");
         machine.with_tools("id")
     }
 
@@ -41,9 +40,9 @@ impl Machine {
     }
 
     /// Creates a Linux machine with a C compiler, and without `sudo`.
-    pub(crate) fn linux(id: &str, version: &str) -> Self {
-        let machine = Self::bare().with_tools(if id == "fedora" { "cc" } else { "cc apt-get dpkg dpkg-query" });
-        machine.write("etc/os-release", &format!("ID={id}\nVERSION_ID=\"{version}\"\n"));
+    pub(crate) fn linux(id: &str) -> Self {
+        let machine = Self::bare().with_tools(if id == "fedora" { "cc" } else { "cc apt-get dpkg" });
+        machine.write("etc/os-release", &format!("ID={id}\n"));
         machine
     }
 

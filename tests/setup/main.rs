@@ -9,22 +9,17 @@ use machine::Machine;
 /// What `make test-all` needs, apart from Rust and a browser.
 const TEST_TOOLS: &str = "node npm python3 trunk wasm-bindgen wasm-bindgen-test-runner esbuild";
 const SHELL_WARNING: &str = "warning: Chromium's headless shell is missing";
-const DEBIAN_SYSROOT: &str = ".cache/monscope/rust-debian-1.96";
 
-fn debian_12() -> Machine {
-    Machine::linux("debian", "12").with_tools("sudo")
+fn debian() -> Machine {
+    Machine::linux("debian").with_tools("sudo")
 }
 
 fn ubuntu() -> Machine {
-    Machine::linux("ubuntu", "24.04").with_tools("sudo")
+    Machine::linux("ubuntu").with_tools("sudo")
 }
 
-fn other_systems() -> [Machine; 4] {
-    [Machine::macos(), ubuntu(), Machine::linux("fedora", "43"), Machine::linux("debian", "13").with_tools("sudo")]
-}
-
-fn selects_debian_rust(machine: &Machine) -> bool {
-    machine.run(". .ci/env && command -v rustc").contains(DEBIAN_SYSROOT)
+fn all_systems() -> [Machine; 4] {
+    [Machine::macos(), ubuntu(), Machine::linux("fedora"), debian()]
 }
 
 /// Returns the packages that the last command asked apt for, and asserts that apt could not remove others.
@@ -39,7 +34,7 @@ fn requested_packages(machine: &Machine) -> String {
 
 #[test]
 fn with_rustup_the_tests_need_nothing_and_the_page_needs_only_the_wasm_target() {
-    for machine in other_systems().into_iter().chain([debian_12()]).map(Machine::with_rustup) {
+    for machine in all_systems().map(Machine::with_rustup) {
         assert_eq!(machine.run(".ci/setup test"), "");
         machine.run(".ci/setup run");
         assert_eq!(machine.calls("rustup"), ["target add wasm32-unknown-unknown"]);
@@ -49,10 +44,9 @@ fn with_rustup_the_tests_need_nothing_and_the_page_needs_only_the_wasm_target() 
 }
 
 #[test]
-fn other_systems_never_get_debians_rust() {
-    for machine in other_systems() {
+fn missing_rust_and_a_failure_of_rustup_are_reported() {
+    for machine in all_systems() {
         machine.assert_fails(".ci/setup test", &["found: none", "https://rustup.rs"]);
-        machine.assert_fails("MONSCOPE_ROAD=debian .ci/setup test", &["requires Debian 12"]);
         let machine = machine.with_rustup().with_env("RUSTUP_ERROR", "the disk is full");
         machine.assert_fails(".ci/setup run", &["the disk is full", "could not add the wasm32-unknown-unknown target"]);
         machine.assert_system_untouched();
@@ -61,40 +55,46 @@ fn other_systems_never_get_debians_rust() {
 
 #[test]
 fn an_old_toolchain_stops_setup_before_any_installation() {
-    let machine = debian_12().with_rustup().with_env("RUST_VERSION", "1.87.0");
+    let machine = debian().with_rustup().with_env("RUST_VERSION", "1.99.0");
     for goal in ["test", "run", "test-all"] {
         machine.assert_fails(
             &format!(".ci/setup {goal}"),
-            &["found: rustc 1.87.0", "rustup update", "MONSCOPE_ROAD=debian"],
+            &["Rust 1.100 or later", "found: rustc 1.99.0", "rustup update"],
         );
         machine.assert_system_untouched();
     }
 }
 
 #[test]
+fn missing_node_or_npm_stops_setup_before_any_installation() {
+    let machine = debian().with_rustup();
+    machine.assert_fails(".ci/setup build", &["Node.js 26.0 or later", "found: none", "https://nodejs.org"]);
+    machine.assert_system_untouched();
+    let machine = machine.with_tools("node");
+    machine.assert_fails(".ci/setup build", &["npm is required"]);
+    machine.assert_system_untouched();
+}
+
+#[test]
 fn rust_without_rustup_can_run_the_tests() {
-    let machine = Machine::linux("fedora", "43").with_tools("rustc cargo");
+    let machine = Machine::linux("fedora").with_tools("rustc cargo");
     assert_eq!(machine.run(".ci/setup test"), "");
     machine.assert_fails(".ci/setup run", &["lacks the wasm32-unknown-unknown target", "https://rustup.rs"]);
 }
 
 #[test]
 fn another_rust_that_hides_rustups_is_reported() {
-    let machine = debian_12().with_rustup().with_tools("rustc cargo");
+    let machine = debian().with_rustup().with_tools("rustc cargo");
     machine.assert_fails("PATH=$HOME/usr/bin:$PATH .ci/setup run", &["usr/bin/rustc lacks", "first on the PATH"]);
     machine.assert_system_untouched();
 }
 
 #[test]
-fn a_misspelled_road_is_an_error() {
-    debian_12().assert_fails("MONSCOPE_ROAD=Debian .ci/setup run", &["'rustup' or 'debian'"]);
-}
-
-#[test]
 fn without_apt_all_missing_tools_are_named_before_any_download() {
     Machine::bare().with_rustup().assert_fails(".ci/setup test", &["a C compiler", "xcode-select --install"]);
-    for machine in [Machine::macos(), Machine::linux("fedora", "43")].map(Machine::with_rustup) {
-        machine.assert_fails(".ci/setup test-all", &["nodejs.org", "Python 3.10", "Google Chrome", "ChromeDriver"]);
+    for machine in [Machine::macos(), Machine::linux("fedora")].map(Machine::with_rustup) {
+        let machine = machine.with_tools("node npm");
+        machine.assert_fails(".ci/setup test-all", &["Python 3.10", "Google Chrome", "ChromeDriver"]);
         assert!(machine.calls("rustup").is_empty());
     }
 }
@@ -110,7 +110,7 @@ fn macos_uses_chrome_from_applications_and_needs_a_newer_python() {
 
 #[test]
 fn a_missing_headless_shell_is_only_a_warning() {
-    for machine in [ubuntu(), Machine::linux("debian", "12")] {
+    for machine in [ubuntu(), Machine::linux("debian")] {
         let machine = machine.with_rustup().with_tools(TEST_TOOLS).with_tools("google-chrome chromedriver");
         assert!(machine.run(".ci/setup test-all").contains(SHELL_WARNING));
         machine.assert_system_untouched();
@@ -130,76 +130,29 @@ fn an_unavailable_headless_shell_is_requested_only_once() {
 
 #[test]
 fn without_sudo_setup_prints_the_command_for_root() {
-    Machine::linux("debian", "12").assert_fails(".ci/setup test", &["as root: apt-get install rustc-web cargo-web"]);
+    let machine = Machine::linux("debian").with_rustup().with_tools(TEST_TOOLS);
+    machine.assert_fails(".ci/setup test-all", &["as root: apt-get install chromium chromium-driver"]);
 }
 
 #[test]
 fn a_half_configured_package_is_never_repaired() {
-    let machine = debian_12().with_rustup().with_env("DPKG_PROBLEM", "cups is only half configured");
+    let machine = debian().with_rustup().with_env("DPKG_PROBLEM", "cups is only half configured");
     machine.run(".ci/setup run");
     machine.assert_system_untouched();
-    machine.assert_fails(".ci/setup test-all", &["dpkg --audit", "apt-get install nodejs"]);
+    let machine = machine.with_tools(TEST_TOOLS);
+    machine.assert_fails(".ci/setup test-all", &["dpkg --audit", "apt-get install chromium"]);
     machine.assert_system_untouched();
-}
-
-#[test]
-fn debian_12_without_rust_gets_the_wasm_target_only_for_the_page() {
-    let machine = debian_12();
-    machine.run(".ci/setup test");
-    assert_eq!(requested_packages(&machine), "rustc-web cargo-web ca-certificates");
-    assert!(machine.calls("cargo").is_empty());
-    machine.run(".ci/setup run");
-    assert_eq!(requested_packages(&machine), "rust-web-src lld-22");
-    assert!(selects_debian_rust(&machine));
-    assert_eq!(machine.run(".ci/setup run && .ci/setup test"), "");
-}
-
-#[test]
-fn debian_12_falls_back_to_its_own_rust_if_rustup_fails() {
-    let machine = debian_12().with_rustup().with_env("RUSTUP_ERROR", "connection refused");
-    machine.assert_fails("MONSCOPE_ROAD=rustup .ci/setup run", &["connection refused"]);
-    machine.assert_system_untouched();
-    machine.run(".ci/setup run");
-    assert!(selects_debian_rust(&machine));
-}
-
-#[test]
-fn testing_with_debians_rust_does_not_displace_rustup() {
-    let machine = debian_12().with_rustup();
-    machine.run("MONSCOPE_ROAD=debian .ci/setup test && .ci/setup run");
-    assert!(!selects_debian_rust(&machine));
-    assert!(selects_debian_rust(&machine.with_env("MONSCOPE_ROAD", "debian")));
-}
-
-#[test]
-#[cfg(target_os = "linux")]
-fn the_compiler_wrappers_pass_on_variables_with_a_hyphen_also_in_an_existing_cache() {
-    let machine = debian_12().with_tools("rustdoc");
-    let assert_variable_is_passed = || {
-        for tool in ["rustc", "rustdoc"] {
-            let output = machine.run(&format!(". .ci/env && env CARGO_BIN_EXE_a-b=path {tool} --print-env"));
-            assert!(selects_debian_rust(&machine) && output.contains("CARGO_BIN_EXE_a-b=path"), "{output}");
-        }
-    };
-    machine.run(".ci/setup run");
-    assert_variable_is_passed();
-
-    // Release 74ba0a94 wrote the wrappers for /bin/sh.
-    machine.run(&format!("sed -i 1s/bash/sh/ \"$HOME\"/{DEBIAN_SYSROOT}/bin/{{rustc,rustdoc}}"));
-    machine.run(".ci/setup test");
-    assert_variable_is_passed();
-    assert_eq!(machine.run(".ci/setup run"), "", "the wasm target is kept");
 }
 
 #[test]
 fn ci_checks_the_node_version_first_and_then_runs_all_cases() {
     let tools = "make mdbook shellcheck chromium chromedriver";
     let machine = Machine::macos().with_rustup().with_tools(TEST_TOOLS).with_tools(tools);
-    for version in ["18.20.4", "20.15.1"] {
-        machine.assert_fails(&format!("NODE_VERSION={version} .ci/run"), &["Node.js 20.16 or later", version]);
+    for version in ["18.20.4", "25.9.0"] {
+        machine.assert_fails(&format!("NODE_VERSION={version} .ci/run"), &["Node.js 26.0 or later", version]);
         assert_eq!((machine.calls("make").len(), machine.calls("rustup").len()), (1, 0));
     }
-    let output = machine.run("NODE_VERSION=20.16.0 .ci/run");
+    let output = machine.run("NODE_VERSION=26.0.0 .ci/run");
     assert!(output.contains("testing 100 percent") && output.contains("make test-page-long\n"), "{output}");
     assert!(machine.calls("make")[1].contains(" lint-sources") && !output.contains("To resume"), "{output}");
 }

@@ -159,6 +159,6 @@ fn the_workflows_that_publish_allow_no_fallback() {
     for workflow in ["pages", "release"] {
         let path = format!("{}/.github/workflows/{workflow}.yml", env!("CARGO_MANIFEST_DIR"));
         let text = fs::read_to_string(path).expect("a workflow");
-        assert!(text.contains("MONSCOPE_LOCKED: \"1\"") && text.contains("MONSCOPE_ROAD: rustup"), "{workflow}");
+        assert!(text.contains("MONSCOPE_LOCKED: \"1\""), "{workflow}");
     }
 }

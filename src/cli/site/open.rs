@@ -153,7 +153,7 @@ fn expand_folders(inputs: &[PathBuf], unread: &mut input::Unread) -> Result<Vec<
 
     let fatal_error = if paths.is_empty() { unread.errors.pop() } else { None };
     for error in &unread.errors {
-        error.report();
+        error.print();
     }
     match fatal_error {
         Some(error) => Err(error),
