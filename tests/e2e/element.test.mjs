@@ -187,7 +187,7 @@ test("it tells what happens, after the call that caused it; who listens may stee
           ({ detail }) => {
             if (inside) throw new Error("dispatched during the call");
             cluster.apply({ do: "kill", mon: detail.leader });
-            resolve();
+            resolve(undefined);
           },
           { once: true },
         );

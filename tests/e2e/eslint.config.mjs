@@ -73,7 +73,14 @@ export default [
     rules: {
       "css/use-baseline": [
         "error",
-        { available: 2022, allowAtRules: ["container"], allowProperties: [...CONTAINERS, ...NICETIES, ...OLD] },
+        {
+          available: 2022,
+          allowAtRules: ["container"],
+          allowProperties: [...CONTAINERS, ...NICETIES, ...OLD],
+          allowUnits: ["cqh"],
+          // Old in grid tracks, which are its only use here. The rule's data is for `width` and `height`.
+          allowFunctions: ["fit-content"],
+        },
       ],
     },
   },

@@ -24,6 +24,7 @@ declare var monscopeOffline:
 
 declare const axe: typeof import("axe-core");
 
+declare module "monscope";
 declare module "*/monscope-page.js";
 declare module "*/monscope-figure-app.js";
 declare module "*/monscope-files.js";

@@ -72,7 +72,10 @@ export async function paintApart(rest, paintsSlowly) {
   if (!isThere || hasFonts()) await paintHere();
 }
 
-/** Settled once the other thread is there, or it is known that there is none. */
+/**
+ * Settled once the other thread is there, or it is known that there is none.
+ * @returns {Promise<Event | void>}
+ */
 function startThread(rest) {
   return new Promise((settled) => {
     try {
