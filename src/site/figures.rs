@@ -42,7 +42,7 @@ pub(crate) struct Figure<'a> {
 impl<'a> Figure<'a> {
     /// Parses `[![alt](image.svg)](scenario.txt)`.
     pub(crate) fn parse(line: &'a str) -> Option<Self> {
-        let (image, scenario_url) = line.strip_prefix("[![")?.strip_suffix(')')?.rsplit_once(")](")?;
+        let (image, scenario_url) = line.strip_circumfix("[![", ')')?.rsplit_once(")](")?;
         let (alt, image_url) = image.rsplit_once("](")?;
         scenario_url.ends_with(".txt").then_some(Self { alt, image_url, scenario_url })
     }

@@ -7,7 +7,7 @@ pub(crate) const PATH: &str = "view/code/listings.txt";
 
 /// Returns the link's text, if the line consists of a link to the listings.
 pub(crate) fn parse_link(line: &str) -> Option<&str> {
-    line.trim_end().strip_prefix('[')?.strip_suffix(&format!("](../src/core/{PATH})"))
+    line.trim_end().strip_circumfix('[', &format!("](../src/core/{PATH})"))
 }
 
 /// Returns a line with only its edition and Ceph's branch ids, unless it exists only while an election rule is off.

@@ -24,9 +24,7 @@ fn damaged_input_never_panics_or_adds_shell_syntax() {
         let start = dice.below(lines.len() as u64) as usize;
         let mut text = lines[start..lines.len().min(start + 1 + dice.below(40) as usize)].join("\n");
         for _ in 0..dice.below(6) {
-            let at = (0..=dice.below(text.len() as u64 + 1) as usize)
-                .rfind(|at| text.is_char_boundary(*at))
-                .unwrap_or_default();
+            let at = text.floor_char_boundary(dice.below(text.len() as u64 + 1) as usize);
             if dice.once_in(8) { text.truncate(at) } else { text.insert_str(at, dice.pick(&PAYLOADS)) }
         }
         let evidence = read(&pasted(&text)).evidence;

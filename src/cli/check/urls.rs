@@ -191,7 +191,7 @@ impl<'a> Resolver<'a> {
     pub(crate) fn read_asset(&self, url: &Url) -> Option<String> {
         let (_, path) = self.locate(url)?;
         let bytes = self.file.read_in_site(&path).ok()?;
-        Some(String::from_utf8_lossy(&bytes).into_owned())
+        Some(String::from_utf8_lossy_owned(bytes))
     }
 
     /// The paths at which the page expects the site. Files next to `asset` would repeat its mistake.

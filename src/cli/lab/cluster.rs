@@ -174,7 +174,7 @@ impl<'a> Cluster<'a> {
 
     fn read_output(&self, label: &str) -> String {
         let bytes = fs::read(self.output_path(label)).unwrap_or_default();
-        String::from_utf8_lossy(&bytes).into_owned()
+        String::from_utf8_lossy_owned(bytes)
     }
 
     /// Builds an error that quotes the start of a program's output, where a crash report names the cause.

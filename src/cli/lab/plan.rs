@@ -171,7 +171,7 @@ fn find_unsupported_setting(scenario: &Scenario) -> Option<&'static str> {
         ("loss", scenario.network.loss > Share::NONE),
         ("duplicate", scenario.network.duplicate > Share::NONE),
         ("capable", any_monitor(|mon| !mon.capable)),
-        ("release", scenario.monitors.windows(2).any(|pair| pair[0].release != pair[1].release)),
+        ("release", scenario.monitors.array_windows().any(|[mon, next]| mon.release != next.release)),
         ("features", any_monitor(|mon| mon.features.is_some())),
         ("required_features", any_monitor(|mon| mon.required_features.is_some())),
         ("public_addr", any_monitor(|mon| mon.public_addr.is_some())),

@@ -99,7 +99,7 @@ fn is_earlier_slide(root: &str, body: &str, is_dark: bool) -> bool {
         Some(rest) => rest.split_once("</title>").unwrap_or_default().1,
         None => body,
     };
-    let Some(shapes) = after_title.strip_prefix(&background).and_then(|rest| rest.strip_suffix("</svg>")) else {
+    let Some(shapes) = after_title.strip_circumfix(&background, "</svg>") else {
         return false;
     };
     root == expected_root && shapes.starts_with('<') && shapes[1..].split('<').all(|tag| is_earlier_tag(tag, &palette))

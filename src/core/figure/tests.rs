@@ -102,7 +102,11 @@ fn every_built_in_clip_is_contiguous_and_includes_the_last_note() -> Result<(), 
         let spec = parse_figure("", &[("scenario", entry.slug)])?;
         let clip = clip_of(&spec, &spec.new_player());
         assert_eq!(clip.start(), spec.from, "{}", entry.slug);
-        assert!(clip.segments().windows(2).all(|pair| pair[0].end == pair[1].start), "{}: {clip:?}", entry.slug);
+        assert!(
+            clip.segments().array_windows().all(|[segment, next]| segment.end == next.start),
+            "{}: {clip:?}",
+            entry.slug
+        );
         assert!(spec.scenario.notes.iter().all(|note| note.at <= clip.end()), "{}", entry.slug);
         for segment in clip.segments() {
             let middle = Time(segment.start.0.midpoint(segment.end.0));

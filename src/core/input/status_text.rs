@@ -87,7 +87,7 @@ impl StatusText {
     }
 
     pub(crate) fn take(&mut self) -> String {
-        String::from_utf8_lossy(&std::mem::take(&mut self.text)).into_owned()
+        String::from_utf8_lossy_owned(std::mem::take(&mut self.text))
     }
 
     /// Converts a line number in the file to the line number in the buffer. Returns `None` if the line was not kept.

@@ -14,7 +14,7 @@ impl LessonPath {
     /// Parses `COURSE/NAME/lesson.LANG.txt`. Returns `None` for any other URL.
     pub fn parse(url: &str) -> Option<Self> {
         let (folder, file) = url.rsplit_once('/')?;
-        let language = file.strip_prefix("lesson.")?.strip_suffix(".txt")?;
+        let language = file.strip_circumfix("lesson.", ".txt")?;
         let name_start = folder.rfind('/').map_or(0, |slash_offset| slash_offset + 1);
         let (course, name) = folder.split_at(name_start);
 

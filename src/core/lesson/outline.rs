@@ -246,8 +246,8 @@ mod tests {
         let entries: Vec<_> = entries.filter(|entry| *entry != LearnEntry::Exercise).collect();
         assert_eq!(entries.len(), GALLERY.len());
         assert_eq!(entries.last().cloned(), GALLERY.last().map(LearnEntry::Story));
-        for pair in entries.windows(2) {
-            assert!(matches!(pair[0], LearnEntry::Story(story) if story.next[0] == pair[1].id()), "{}", pair[0].id());
+        for [entry, next] in entries.array_windows() {
+            assert!(matches!(entry, LearnEntry::Story(story) if story.next[0] == next.id()), "{}", entry.id());
         }
     }
 

@@ -20,8 +20,8 @@ impl Scenario {
         warnings.extend(self.check_release_too_new());
         self.check_unused_options(&mut warnings);
 
-        let simultaneous_notes = self.notes.windows(2).filter(|pair| pair[0].at == pair[1].at);
-        warnings.extend(simultaneous_notes.map(|pair| Phrase::RemarkNotes.with("time", pair[0].at.to_string())));
+        let simultaneous_notes = self.notes.array_windows().filter(|[note, next]| note.at == next.at);
+        warnings.extend(simultaneous_notes.map(|[note, _]| Phrase::RemarkNotes.with("time", note.at.to_string())));
         warnings
     }
 

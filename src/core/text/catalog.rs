@@ -20,7 +20,7 @@ fn parse_entry(line: &str) -> Result<(&str, &str), &str> {
     }
 
     let text = text.trim_ascii();
-    let unquoted = text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+    let unquoted = text.strip_circumfix('"', '"');
     Ok((id, unquoted.unwrap_or(text)))
 }
 

@@ -171,7 +171,8 @@ fn describe_outage(log_run: &Run, total_us: i64) -> LocalizedText {
 
 /// Describes the interval between elections. Returns `None` if they are not regularly spaced.
 fn describe_election_interval(log_run: &Run) -> Option<LocalizedText> {
-    let intervals_us: Vec<i64> = log_run.elections.windows(2).map(|pair| pair[1].at.since(pair[0].at)).collect();
+    let intervals_us: Vec<i64> =
+        log_run.elections.array_windows().map(|[earlier, later]| later.at.since(earlier.at)).collect();
     let shortest_us = *intervals_us.iter().min()?;
     let longest_us = *intervals_us.iter().max()?;
     if intervals_us.len() < 3 || shortest_us < SECOND_US || longest_us > shortest_us * 3 / 2 {

@@ -85,7 +85,7 @@ impl TextSink {
             Some(Problem::Unsupported(message)) if self.bytes.is_empty() => {
                 Err(DocError::new(Position::NOWHERE, message))
             }
-            _ => Ok(String::from_utf8_lossy(&self.bytes).into_owned()),
+            _ => Ok(String::from_utf8_lossy_owned(self.bytes)),
         }
     }
 }

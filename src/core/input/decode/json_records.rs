@@ -64,7 +64,7 @@ fn field_text(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.clone()),
         Value::Array(items) => match Vec::<u8>::deserialize(value) {
-            Ok(bytes) => Some(String::from_utf8_lossy(&bytes).into_owned()),
+            Ok(bytes) => Some(String::from_utf8_lossy_owned(bytes)),
             Err(_) => field_text(items.first()?),
         },
         _ => None,

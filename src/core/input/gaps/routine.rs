@@ -202,7 +202,7 @@ pub(super) fn is_unit_property(line: &str) -> bool {
 
 /// Matches a section heading of `ceph.conf` or of a keyring.
 pub(super) fn is_config_heading(line: &str) -> bool {
-    let Some(section) = line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) else { return false };
+    let Some(section) = line.strip_circumfix('[', ']') else { return false };
     let daemon_type = section.split('.').next().unwrap_or(section);
     ["global", "mon", "mgr", "osd", "mds", "client"].contains(&daemon_type) && !section.contains(' ')
 }

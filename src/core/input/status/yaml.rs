@@ -159,7 +159,7 @@ fn parse_block(rest: &mut &[Token<'_>], depth: usize) -> Value {
 }
 
 fn parse_scalar(text: &str) -> Value {
-    if let Some(unquoted) = text.strip_prefix('\'').and_then(|text| text.strip_suffix('\'')) {
+    if let Some(unquoted) = text.strip_circumfix('\'', '\'') {
         return unquoted.into();
     }
     let is_quoted = text.starts_with(['"', '\'']);

@@ -163,7 +163,7 @@ mod tests {
         let event_ids = keyframe_event_ids(&history);
         assert_eq!(event_ids[0], 0);
         assert!(event_ids.len() <= MAX_KEYFRAMES);
-        let max_gap = event_ids.windows(2).map(|pair| pair[1] - pair[0]).max();
+        let max_gap = event_ids.array_windows().map(|[id, next]| next - id).max();
         assert!(max_gap < Some(400_000 / 40), "{max_gap:?} events between two keyframes");
     }
 
@@ -181,7 +181,7 @@ mod tests {
             "{event_ids:?}"
         );
         assert!(event_ids.len() <= MAX_KEYFRAMES);
-        let max_gap = event_ids.windows(2).map(|pair| pair[1] - pair[0]).max();
+        let max_gap = event_ids.array_windows().map(|[id, next]| next - id).max();
         assert!(max_gap < Some(400_000 / 30), "{max_gap:?}");
     }
 

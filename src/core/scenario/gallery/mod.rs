@@ -69,7 +69,7 @@ impl Entry {
 
     /// Returns the election rule that this story explains by turning it off.
     pub fn rule(&self) -> Option<ElectionRule> {
-        let name = self.text.lines().find_map(|line| line.strip_prefix("rule ")?.strip_suffix(" off"))?;
+        let name = self.text.lines().find_map(|line| line.strip_circumfix("rule ", " off"))?;
         ElectionRule::ALL.into_iter().find(|rule| rule.name() == name)
     }
 }

@@ -269,9 +269,9 @@ fn infer_from_call_gaps(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Vi
     }
 
     calls
-        .windows(2)
-        .filter(|pair| pair[1].at.since(pair[0].at) > MAX_CALL_GAP_US)
-        .map(|pair| Victory::inferred(pair[0].at.plus(1)))
+        .array_windows()
+        .filter(|[call, next]| next.at.since(call.at) > MAX_CALL_GAP_US)
+        .map(|[call, _]| Victory::inferred(call.at.plus(1)))
         .collect()
 }
 

@@ -117,7 +117,7 @@ impl Pattern {
 /// Returns the length of the word or comma-separated list at the start of `text`. This excludes any unrelated text that
 /// was appended when wrapped lines were joined.
 fn list_length(text: &[u8]) -> usize {
-    let last_index = text.windows(2).position(|pair| pair[0] != b',' && pair[1] == b' ');
+    let last_index = text.array_windows().position(|&[byte, next]| byte != b',' && next == b' ');
     last_index.map_or(text.len(), |index| index + 1)
 }
 

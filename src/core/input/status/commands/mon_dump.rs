@@ -172,7 +172,7 @@ fn is_rank_label(word: &str) -> bool {
 fn content_start_index(words: &[&str]) -> usize {
     let is_addr =
         |word: &str| word.starts_with(|c: char| c == '[' || c == 'v' || c.is_ascii_digit()) && word.contains(':');
-    if let Some(rank_index) = words.windows(2).position(|pair| is_rank_label(pair[0]) && is_addr(pair[1])) {
+    if let Some(rank_index) = words.array_windows().position(|[word, next]| is_rank_label(word) && is_addr(next)) {
         return rank_index;
     }
     words.iter().position(|word| HEADER_KEYS.contains(word)).unwrap_or(0)

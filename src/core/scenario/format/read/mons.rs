@@ -214,10 +214,8 @@ fn check_addresses(node: &Node<'_>, specs: &[MonSpec]) -> Result<(), DocError> {
     let unsorted_addresses = addresses.clone();
     addresses.sort_by_cached_key(|entry| unsorted_addresses.iter().filter(|other| *other < entry).count() as u64);
 
-    for pair in addresses.windows(2) {
-        if let [(address, name), (next_address, next_name)] = pair
-            && address == next_address
-        {
+    for [(address, name), (next_address, next_name)] in addresses.array_windows() {
+        if address == next_address {
             return Err(node.error(Phrase::DocSameAddress.with("one", *name).with("other", *next_name)));
         }
     }

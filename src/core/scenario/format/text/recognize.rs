@@ -103,7 +103,7 @@ fn has_timed_event(words: &[&str]) -> bool {
     let begins_with_at = words.first().is_some_and(|word| word.eq_ignore_ascii_case("at"));
     let is_meant_as_time =
         |word: &str| word.contains(char::is_numeric) && (is_time(word) || (begins_with_at && is_number(word)));
-    words.windows(2).any(|pair| is_meant_as_time(pair[0]) && is_event(pair[1]))
+    words.array_windows().any(|[word, next]| is_meant_as_time(word) && is_event(next))
 }
 
 fn is_number(word: &str) -> bool {
