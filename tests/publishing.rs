@@ -30,9 +30,9 @@ fn the_notices_list_every_crate_in_the_wasm_and_the_cli() {
 }
 
 #[test]
-fn the_weekly_workflow_checks_the_minimum_rust_version() {
-    let job = concat!("{ target: check, rust: \"", env!("CARGO_PKG_RUST_VERSION"), "\" }");
-    assert!(include_str!("../.github/workflows/weekly.yml").contains(job), "weekly.yml has no job {job}");
+fn ci_tests_the_minimum_rust_version() {
+    let image = concat!("image: rust:", env!("CARGO_PKG_RUST_VERSION"), "-");
+    assert!(include_str!("../.github/workflows/ci.yml").contains(image), "ci.yml has no {image}");
 }
 
 #[test]
