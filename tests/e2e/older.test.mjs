@@ -14,7 +14,11 @@ const forget = (page) =>
   page.page.addInitScript({ path: fileURLToPath(new URL("fixtures/forget.js", import.meta.url)) });
 
 /** What the page looks like once nothing changes any more. */
-const picture = ({ page }) => stableImage(page, async () => (await page.screenshot()).toString("base64"));
+async function picture({ page }) {
+  // After a navigation, Chromium can treat the top left corner as hovered although the pointer never moved.
+  await page.mouse.move(-1, -1);
+  return stableImage(page, async () => (await page.screenshot()).toString("base64"));
+}
 
 /** How many pixels of two pictures differ. */
 const difference = (page, pictures) =>
