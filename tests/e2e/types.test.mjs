@@ -16,7 +16,7 @@ function compile(file) {
   const options = "--noEmit --strict --target es2022 --lib es2022,dom --module esnext --moduleResolution bundler";
   const { status, stdout } = spawnSync(
     process.execPath,
-    [here("node_modules/typescript/bin/tsc"), ...options.split(" "), file],
+    [here("node_modules/typescript/bin/tsc"), "--ignoreConfig", ...options.split(" "), file],
     { encoding: "utf8" },
   );
   assert.equal(status, 0, stdout);
