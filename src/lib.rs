@@ -5,6 +5,9 @@
 
 #[cfg(feature = "web")]
 mod page;
+#[cfg(feature = "web")]
+#[path = "worker/protocol.rs"]
+mod protocol;
 
 #[cfg(feature = "web")]
 pub use page::{LoaderServices, Mounted, MountedFigure, Run, mount, script_params};

@@ -14,7 +14,7 @@ type DependencyRules = &'static [(&'static str, &'static [&'static str])];
 
 const CORE_DEPENDENCIES: DependencyRules = &[
     ("text", &[]),
-    ("shell", &[]),
+    ("shell", &["scenario"]),
     ("scenario", &["mon", "sim", "text"]),
     ("sim", &["mon"]),
     ("input", &["mon", "scenario", "shell", "sim", "text"]),

@@ -7,8 +7,7 @@ use crate::mon::Time;
 use crate::page_url::PageUrl;
 use crate::player::Player;
 use crate::scenario::gallery::Entry;
-use crate::scenario::{Origin, Scenario, parse};
-use crate::shell::is_uuid;
+use crate::scenario::{Origin, Scenario, is_uuid, parse};
 use crate::sim::default_name;
 use crate::text::{LocalizedText, Phrase};
 

@@ -2,13 +2,14 @@
 
 use js_sys::{Date, Promise, Uint8Array};
 use monscope_core::input::logs::{Instant, TimeDefaults};
+use monscope_core::page_url::Symptom;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::case::{Outcome, Session, Symptom};
-use monscope_core::view::job::{Progress, Response};
+use monscope_core::view::case::{Outcome, Session};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
+use crate::protocol::{Progress, Response};
 use crate::{Host, examples};
 
 /// The size of each file slice. Slices are used because the Streams API, with its smaller chunks, takes three times as

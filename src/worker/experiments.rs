@@ -5,11 +5,11 @@ use monscope_core::mon::MonId;
 use monscope_core::scenario::{self, Scripted};
 use monscope_core::text::Lang;
 use monscope_core::view::action_text::{ActionForm, describe_action};
-use monscope_core::view::job::{FoundRun, Response, SearchReport};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
 use crate::Host;
+use crate::protocol::{FoundRun, Response, SearchReport};
 
 /// The length of a time slice. Shorter than a frame, because the job may be running on the page's thread.
 const SLICE_MS: f64 = 10.0;

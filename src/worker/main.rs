@@ -1,17 +1,19 @@
 //! The worker: runs the page's long jobs, off the main thread where the browser allows it. It is fetched on first use.
 //!
-//! `www/workers/files.js` carries the messages of [`monscope_core::view::job`] in both directions.
+//! `www/workers/files.js` carries the messages of [`protocol`] in both directions.
 
 mod diagnose;
 mod examples;
 mod experiments;
 mod pictures;
+mod protocol;
 
 use js_sys::{Float32Array, Promise};
 use monscope_core::text::{Lang, install_embedded_catalogs};
-use monscope_core::view::job::{Job, Request, Response};
 use wasm_bindgen::prelude::*;
 use web_sys::File;
+
+use crate::protocol::{Job, Request, Response};
 
 #[wasm_bindgen]
 extern "C" {

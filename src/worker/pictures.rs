@@ -11,12 +11,12 @@ use monscope_core::view::animation::{AnimationOptions, busiest, omitted_fault_ti
 use monscope_core::view::draw::Palette;
 use monscope_core::view::draw::animation::{ColorSource, svg};
 use monscope_core::view::draw::canvas::Commands;
-use monscope_core::view::job::{Drawing, Response};
 use wasm_bindgen_futures::JsFuture;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
 use crate::Host;
+use crate::protocol::{Drawing, Response};
 
 /// The width of an animation in pixels, which suits a column of text.
 const ANIMATION_WIDTH_PX: f32 = 760.0;

@@ -4,8 +4,7 @@ use std::path::Path;
 
 use monscope_core::scenario::parse;
 use monscope_core::text::Lang;
-use monscope_core::view::case::Block;
-use monscope_core::view::manual::{Section, Topic};
+use monscope_core::view::manual::{Block, Section, Topic};
 use monscope_site::convert_sections;
 
 use super::troubleshooting::GUIDE_TITLES;

@@ -9,6 +9,7 @@ mod print;
 mod punctuation;
 mod read;
 mod snippets;
+mod symptom;
 #[cfg(test)]
 mod tests;
 mod url_pair;
@@ -16,11 +17,11 @@ mod url_pair;
 pub use address_bar::{AddressBar, ExportedPage};
 pub use mode::Mode;
 pub use opening::StoryStart;
+pub use symptom::Symptom;
 
 use crate::mon::Time;
 use crate::scenario::links::page_options::{MonRef, Panel, Theme};
 use crate::text::Lang;
-use crate::view::case::Symptom;
 
 /// Everything that the page reads from its URL, or an element from its attributes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

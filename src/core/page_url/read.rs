@@ -4,7 +4,7 @@
 //! An invalid value is reported, and the other options still apply.
 
 use super::url_pair::UrlPair;
-use super::{Mode, PageUrl};
+use super::{Mode, PageUrl, Symptom};
 use crate::mon::Time;
 use crate::scenario::links::page_options::{
     PANELS, Panel, find_built_in_slug, invalid_value_error, option_error, parse_choice, parse_flag, parse_monitor,
@@ -14,7 +14,6 @@ use crate::scenario::links::share_link;
 use crate::scenario::syntax::{DocError, parse_time_with_default_unit};
 use crate::scenario::{MAX_SAVED_TIME_US, limits};
 use crate::text::{Lang, Phrase};
-use crate::view::case::Symptom;
 
 /// The minimum and maximum playback speed, in thousandths of normal speed.
 const SPEED_RANGE_MILLI: (u64, u64) = (10, 100_000);

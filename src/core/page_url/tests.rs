@@ -2,13 +2,12 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use super::{AddressBar, ExportedPage, Mode, PageUrl};
+use super::{AddressBar, ExportedPage, Mode, PageUrl, Symptom};
 use crate::mon::Time;
 use crate::scenario::gallery::GALLERY;
 use crate::scenario::links::page_options::{MonRef, PANELS, Theme};
 use crate::test_cases::scaled;
 use crate::text::Lang;
-use crate::view::case::Symptom;
 
 const COURSE_LESSON: &str = "course/01-who-leads/lesson.en.txt";
 const HOST_PAIRS: [&str; 3] = ["sig=s3cret%zz", "download", "sped=2"];

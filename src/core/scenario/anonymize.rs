@@ -246,6 +246,11 @@ fn anonymize_action(action: &Action, sites: &mut Placeholders) -> Action {
     action.clone()
 }
 
+/// Whether the text has the form of a real fsid.
+pub(crate) fn is_uuid(text: &str) -> bool {
+    text.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && text.chars().all(|c| c == '-' || c.is_ascii_hexdigit())
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;

@@ -27,7 +27,7 @@ pub mod settings;
 pub mod syntax;
 mod variant;
 
-pub(crate) use anonymize::{PLACEHOLDER_FSID, is_placeholder_name, placeholder_name};
+pub(crate) use anonymize::{PLACEHOLDER_FSID, is_placeholder_name, is_uuid, placeholder_name};
 pub use hide::{Concept, ConceptSet, Hide};
 pub use model::*;
 pub use overlays::{Overlay, Overlays};

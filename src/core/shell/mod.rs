@@ -9,6 +9,8 @@ use std::net::SocketAddr;
 
 use serde::{Deserialize, Serialize};
 
+use crate::scenario::is_uuid;
+
 const MSGR1_PORT: u16 = 6789;
 const MSGR2_PORT: u16 = 3300;
 /// The directories that contain a data directory `ceph-NAME` for each monitor.
@@ -424,8 +426,4 @@ fn rebuild_commands(target: &CommandTarget<'_>) -> Vec<String> {
 fn is_safe_name(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_alphanumeric())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.+".contains(c))
-}
-
-pub(crate) fn is_uuid(text: &str) -> bool {
-    text.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && text.chars().all(|c| c == '-' || c.is_ascii_hexdigit())
 }

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::case::Block;
 use crate::mon::branches::Procedure;
 
 /// Identifies a section of `docs/election.md`. Variants are in document order.
@@ -30,6 +29,13 @@ pub struct Section {
     pub title: String,
     pub blocks: Vec<Block>,
     pub scenario: String,
+}
+
+/// A paragraph or list in a section. Inline code is enclosed in backticks.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Block {
+    Paragraph(String),
+    List { is_numbered: bool, items: Vec<String> },
 }
 
 impl Section {

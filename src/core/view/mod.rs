@@ -19,7 +19,6 @@ pub mod episodes;
 pub mod histogram;
 pub mod image;
 pub mod inspect;
-pub mod job;
 pub mod log;
 pub mod manual;
 pub mod menu;

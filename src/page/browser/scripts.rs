@@ -4,9 +4,10 @@ use std::cell::RefCell;
 
 use js_sys::Uint8Array;
 use monscope_core::text::Lang;
-use monscope_core::view::job::{Job, Request, Response};
 use wasm_bindgen::prelude::*;
 use web_sys::{AbortController, AbortSignal, File, HtmlCanvasElement, HtmlElement};
+
+use crate::protocol::{Job, Request, Response};
 
 #[wasm_bindgen]
 extern "C" {

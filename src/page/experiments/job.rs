@@ -7,7 +7,6 @@ use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::caption::title;
-use monscope_core::view::job::{Job, Response};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{AbortController, Element};
 use yew::prelude::*;
@@ -15,6 +14,7 @@ use yew::prelude::*;
 use crate::page::browser::host::focus;
 use crate::page::browser::scripts::run_job;
 use crate::page::state::{Change, PageHandle, use_page};
+use crate::protocol::{Job, Response};
 
 /// The results that a job has produced so far.
 pub(super) trait JobResults: 'static {

@@ -10,12 +10,11 @@ mod saved_run;
 
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
-use monscope_core::page_url::{Mode, PageUrl};
+use monscope_core::page_url::{Mode, PageUrl, Symptom};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::Lang;
-use monscope_core::view::case::Symptom;
 use monscope_core::view::practice::Practice;
 
 use super::browser::{address, prefers_reduced_motion, site};

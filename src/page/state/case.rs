@@ -3,11 +3,13 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
+use monscope_core::page_url::Symptom;
 use monscope_core::shell::Method;
-use monscope_core::view::case::{Case, CaseReport, Symptom, Variant};
-use monscope_core::view::job::Progress;
+use monscope_core::view::case::{Case, CaseReport, Variant};
 use monscope_core::view::recording::Recording;
 use web_sys::File;
+
+use crate::protocol::Progress;
 
 /// An `Rc` that is compared by address, to keep the comparison of the UI state after every change cheap.
 pub(crate) struct Shared<T>(Rc<T>);

@@ -1,9 +1,10 @@
 //! Keeps the standalone page's case across reloads. Session storage belongs to one tab, and is deleted with it.
 
 use js_sys::{Array, Uint8Array};
+use monscope_core::page_url::Symptom;
 use monscope_core::shell::Method;
 use monscope_core::text::Phrase;
-use monscope_core::view::case::{Case, Symptom};
+use monscope_core::view::case::Case;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use web_sys::{File, FilePropertyBag, Storage, window};

@@ -6,7 +6,6 @@ use std::rc::Rc;
 use monscope_core::scenario::parse;
 use monscope_core::text::Phrase;
 use monscope_core::view::case::Outcome;
-use monscope_core::view::job::{Job, Progress, Response};
 use monscope_core::view::wording::{Line, Role, Run};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::AbortController;
@@ -18,6 +17,7 @@ use crate::page::browser::{now_ms, scripts};
 use crate::page::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
 use crate::page::state::{Change, Notice, PageHandle, View};
 use crate::page::widgets::code_spans;
+use crate::protocol::{Job, Progress, Response};
 
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
 

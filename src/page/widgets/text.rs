@@ -1,8 +1,7 @@
 //! Renders text with code spans in backticks, and the paragraphs and lists of the manual.
 
 use monscope_core::text::Lang;
-use monscope_core::view::case::Block;
-use monscope_core::view::manual::Section;
+use monscope_core::view::manual::{Block, Section};
 use yew::prelude::*;
 
 use crate::page::browser::fetch_text;

@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 
 use crate::input::detail::{FailedCheck, MIN_CRITICAL_PERCENT};
-use crate::shell::is_uuid;
+use crate::scenario::is_uuid;
 
 /// What surrounds a code block in Markdown, BBCode, Jira and HTML.
 const CODE_DELIMITERS: [&str; 9] =

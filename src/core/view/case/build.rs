@@ -4,7 +4,7 @@ use super::anonymize::{add_real_name, placeholder_for, with_placeholders};
 use super::private::PrivateData;
 use super::report::{CaseReport, ReportContext};
 use super::simulations::{self, Simulation, cluster_key};
-use super::{Block, Case, Guide, Outcome, Variant};
+use super::{Case, Guide, Outcome, Variant};
 use crate::diagnosis::observed::has_unrelated_monitors;
 use crate::diagnosis::{Options, Report, diagnose, full_reports};
 use crate::experiment::match_imported_status;
@@ -17,6 +17,7 @@ use crate::scenario::{Origin, ReportedLeader, Scenario};
 use crate::shell::Method;
 use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::diagnosis::applicable_guides;
+use crate::view::manual::Block;
 use crate::view::recording::Recording;
 
 /// The maximum number of files that the summary lists by name. Above this limit, it gives only their count.

@@ -8,16 +8,15 @@ mod build;
 mod private;
 mod report;
 mod simulations;
-mod symptom;
 
 use serde::{Deserialize, Serialize};
 
+use super::manual::Block;
 use super::recording::Recording;
 use crate::shell::Method;
 pub use build::Session;
 pub use report::{CaseReport, Entry};
 pub use simulations::{Simulation, SimulationKind, cluster_key};
-pub use symptom::Symptom;
 
 /// The result of reading a set of files.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -75,11 +74,4 @@ impl Variant {
 pub struct Guide {
     pub title: String,
     blocks: Vec<Block>,
-}
-
-/// A paragraph or list in a guide. Inline code is enclosed in backticks.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Block {
-    Paragraph(String),
-    List { is_numbered: bool, items: Vec<String> },
 }

@@ -7,7 +7,6 @@ use js_sys::{Array, Uint8Array};
 use monscope_core::share::Opening;
 use monscope_core::text::Phrase;
 use monscope_core::view::caption::scenario_name;
-use monscope_core::view::job::{Drawing, Job, Response};
 use monscope_core::view::wording::Line;
 use wasm_bindgen::JsCast;
 use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
@@ -17,6 +16,7 @@ use crate::page::browser::scripts;
 use crate::page::dialogs::share;
 use crate::page::stage::canvas::{measure_text_scale, read_palette};
 use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
+use crate::protocol::{Drawing, Job, Response};
 
 #[derive(Clone, Copy)]
 pub(super) enum Format {

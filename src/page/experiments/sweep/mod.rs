@@ -9,7 +9,6 @@ use monscope_core::experiment::question::FaultQuestionKind;
 use monscope_core::experiment::{Sweep, SweepSpec, shorter_lease};
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{LocalizedText, Phrase};
-use monscope_core::view::job::Job;
 use yew::prelude::*;
 
 use super::form::{JobLayout, format_seconds, parse_end_time, parse_integer, text_field};
@@ -17,6 +16,7 @@ use super::job::JobHandle;
 use super::subject::Subject;
 use crate::page::state::{Change, Experiment};
 use crate::page::widgets::select;
+use crate::protocol::Job;
 use results::SweepResults;
 
 type SweepHandle = JobHandle<SweepForm, SweepResults>;

@@ -5,7 +5,6 @@ use monscope_core::experiment::{Sweep, Tally, Variant};
 use monscope_core::mon::{Edition, MonId, Time};
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, LocalizedText, Phrase};
-use monscope_core::view::job::Response;
 use monscope_core::view::wording::tenths;
 use yew::prelude::*;
 
@@ -14,6 +13,7 @@ use super::chart::{self, Metric};
 use crate::page::experiments::form::{format_count, format_seconds};
 use crate::page::experiments::job::{JobResults, StartedJob};
 use crate::page::widgets::with_code;
+use crate::protocol::Response;
 
 /// The maximum length of each part of a generated run title. Each title includes the previous one, so repeated sweeps
 /// would otherwise exceed the length limit for titles.

@@ -2,7 +2,7 @@
 
 use crate::input::observation::rank_placeholder;
 use crate::mon::State;
-use crate::shell::is_uuid;
+use crate::scenario::is_uuid;
 
 const MAX_NAME_BYTES: usize = 64;
 

@@ -1,4 +1,4 @@
-//! The symptoms that a user can choose from on the Troubleshoot page.
+//! The symptoms that the `example` parameter and the Troubleshoot page offer.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,20 +1,22 @@
 //! The messages between the page and its web worker. The worker is stateless, so each request is self-contained.
+//!
+//! The page includes this file too. The worker cannot import it from the page's library, whose exports it would inherit.
 
+use monscope_core::experiment::{SearchSpec, SweepSpec, Tally};
+use monscope_core::mon::Time;
+use monscope_core::page_url::Symptom;
+use monscope_core::view::case::Outcome;
 use serde::{Deserialize, Serialize};
 
-use super::case::{Outcome, Symptom};
-use crate::experiment::{SearchSpec, SweepSpec, Tally};
-use crate::mon::Time;
-
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Request {
+pub(crate) struct Request {
     /// The tag of the language to respond in, such as `en`.
-    pub lang: String,
-    pub job: Job,
+    pub(crate) lang: String,
+    pub(crate) job: Job,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Job {
+pub(crate) enum Job {
     /// Diagnoses the files that accompany the request. A canceled job diagnoses the input read so far.
     Diagnose {
         /// The number of files that an earlier request has already diagnosed.
@@ -34,16 +36,16 @@ pub enum Job {
 
 /// A scenario to export as images, and the font to draw it with.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Drawing {
-    pub scenario: String,
-    pub font: String,
+pub(crate) struct Drawing {
+    pub(crate) scenario: String,
+    pub(crate) font: String,
     /// The font's width relative to the estimates in `draw::text_width`.
-    pub text_scale: f32,
+    pub(crate) text_scale: f32,
 }
 
 /// The result of a job, or one of the progress reports that precede it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Response {
+pub(crate) enum Response {
     /// How much of the evidence has been read.
     Progress(Progress),
     Diagnosed(Outcome),
@@ -59,25 +61,25 @@ pub enum Response {
 
 /// The final result of a [`Job::Find`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SearchReport {
-    pub runs: u32,
-    pub ignored_actions: usize,
+pub(crate) struct SearchReport {
+    pub(crate) runs: u32,
+    pub(crate) ignored_actions: usize,
     /// The run that was found, or a description of what was searched without success.
-    pub found: Result<FoundRun, String>,
+    pub(crate) found: Result<FoundRun, String>,
 }
 
-/// A search result ([`Found`](crate::experiment::Found)), with its scenario and faults as text.
+/// A search result ([`Found`](monscope_core::experiment::Found)), with its scenario and faults as text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FoundRun {
-    pub scenario: String,
-    pub faults: Vec<(Time, String)>,
-    pub at: Time,
+pub(crate) struct FoundRun {
+    pub(crate) scenario: String,
+    pub(crate) faults: Vec<(Time, String)>,
+    pub(crate) at: Time,
 }
 
 /// The progress of reading the input files of a diagnosis.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Progress {
-    pub file: String,
-    pub bytes_read: u64,
-    pub bytes_total: u64,
+pub(crate) struct Progress {
+    pub(crate) file: String,
+    pub(crate) bytes_read: u64,
+    pub(crate) bytes_total: u64,
 }
