@@ -79,7 +79,7 @@ describe("the manual", () => {
     const read = (name) => flat(readFileSync(root + name, "utf8"));
     for (const [name, start] of [["mdbook/src/index.md", "```"], ["sphinx/index.rst", ":mon-do:"]]) {
       const example = read(`examples/embed/figures/${name}`);
-      assert.ok(read("docs/embedding.md").includes(example.slice(example.indexOf(start))), name);
+      assert.ok(read("docs/integrations.md").includes(example.slice(example.indexOf(start))), name);
     }
   });
 

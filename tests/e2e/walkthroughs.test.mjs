@@ -1,4 +1,5 @@
-// Follows the walkthroughs in docs/embedding.md, with the pages as printed there. These tests need `make examples`.
+// Follows the walkthroughs in docs/embedding.md and docs/integrations.md, with the pages as printed there. These tests
+// need `make examples`.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,7 +9,8 @@ import { test } from "node:test";
 import { ROOT, fileUrl } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 
-const MANUAL = readFileSync(path.join(ROOT, "docs/embedding.md"), "utf8");
+const CHAPTERS = ["docs/embedding.md", "docs/integrations.md"];
+const MANUAL = CHAPTERS.map((name) => readFileSync(path.join(ROOT, name), "utf8")).join("\n");
 const withPage = harness();
 
 /** The indented code block that contains `text`. */
