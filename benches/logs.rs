@@ -10,7 +10,7 @@ use divan::Bencher;
 use divan::counter::BytesCount;
 use flate2::read::GzDecoder;
 use monscope_core::input::Reader;
-use monscope_core::input::logs::Instant;
+use monscope_core::input::instant::Instant;
 
 /// Megabytes: ten times the length takes ten times as long.
 const SIZES: &[u64] = if option_env!("BENCH_SMOKE").is_some() { &[1] } else { &[30, 300] };

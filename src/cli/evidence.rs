@@ -3,7 +3,8 @@
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
-use monscope_core::input::logs::{Instant, TimeDefaults, Window};
+use monscope_core::input::instant::Instant;
+use monscope_core::input::logs::{TimeDefaults, Window};
 use monscope_core::input::{Reader, Reading};
 
 use crate::error::Error;

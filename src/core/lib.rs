@@ -87,6 +87,8 @@ pub mod sim;
 #[cfg(test)]
 mod spelling_test;
 #[doc(hidden)]
+pub mod status_import;
+#[doc(hidden)]
 pub mod storage;
 // The test support crate depends on this one, so the unit tests include only this file from it.
 #[cfg(test)]

@@ -1,7 +1,8 @@
 //! Streams files of any size through the core's reader.
 
 use js_sys::{Date, Promise, Uint8Array};
-use monscope_core::input::logs::{Instant, TimeDefaults};
+use monscope_core::input::instant::Instant;
+use monscope_core::input::logs::TimeDefaults;
 use monscope_core::page_url::Symptom;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::case::{Outcome, Session};

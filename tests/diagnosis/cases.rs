@@ -1,7 +1,8 @@
 //! Tests with problem reports as users post them. Names, addresses and dates are invented.
 
 use monscope_core::diagnosis::{QuorumState, Report};
-use monscope_core::input::logs::{Instant, Window};
+use monscope_core::input::instant::Instant;
+use monscope_core::input::logs::Window;
 use monscope_core::shell::Method;
 
 use super::page::build_case;

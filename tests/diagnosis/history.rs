@@ -6,7 +6,7 @@ use std::io::read_to_string;
 use flate2::read::GzDecoder;
 use monscope_core::diagnosis::{Options, QuorumState, Report, diagnose};
 use monscope_core::input::Reading;
-use monscope_core::input::logs::Instant;
+use monscope_core::input::instant::Instant;
 use monscope_core::text::Lang;
 use serde_json::Value;
 

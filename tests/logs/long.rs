@@ -1,7 +1,8 @@
 //! Tests with logs that span weeks or months.
 
 use monscope_core::input::Reader;
-use monscope_core::input::logs::{Instant, Kind};
+use monscope_core::input::instant::Instant;
+use monscope_core::input::logs::Kind;
 
 use super::rewritten::load_recording;
 use super::{episode_summaries, episodes, remarks};

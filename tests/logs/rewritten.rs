@@ -3,7 +3,8 @@
 use std::io::read_to_string;
 
 use flate2::read::GzDecoder;
-use monscope_core::input::logs::{Instant, Kind, Run};
+use monscope_core::input::instant::Instant;
+use monscope_core::input::logs::{Kind, Run};
 
 use super::{episode_summaries, join_names, load, read, remarks};
 

@@ -1,6 +1,7 @@
 //! The year and the time zone of timestamps that lack them.
 
-use monscope_core::input::logs::{Instant, TimeDefaults, Window};
+use monscope_core::input::instant::Instant;
+use monscope_core::input::logs::{TimeDefaults, Window};
 use monscope_core::input::{Reader, Reading};
 
 use super::{findings_text, remarks};

@@ -4,7 +4,8 @@
 use std::time::{self, SystemTime};
 
 use monscope_core::experiment::real_run::{RealEvent, RealRun};
-use monscope_core::input::logs::{Instant, LoggedRole, logged_roles};
+use monscope_core::input::instant::Instant;
+use monscope_core::input::logs::{LoggedRole, logged_roles};
 use monscope_core::input::{Reader, Reading};
 use monscope_core::mon::{MonId, Rank, Time};
 

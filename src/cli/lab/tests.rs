@@ -1,13 +1,13 @@
 //! Tests of `monscope lab` that run without Ceph. For tests with real monitors, see `tests/ceph/test_lab.py`.
 
-use std::io::{ErrorKind, Read, Write};
+use std::io::{self, ErrorKind, Read, Write};
 use std::net::{IpAddr, SocketAddr, TcpListener, TcpStream};
 use std::time::Duration;
-use std::{fs, io, thread};
+use std::{fs, thread};
 
 use monscope_core::experiment::Comparison;
 use monscope_core::experiment::real_run::{RealEvent, RealRun};
-use monscope_core::input::logs::Instant;
+use monscope_core::input::instant::Instant;
 use monscope_core::input::{Document, read};
 use monscope_core::mon::{Edition, MonId, Rank, Span, State, Time};
 use monscope_core::player::Player;

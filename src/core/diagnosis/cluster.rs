@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 
 use super::conflict::{self, Conflict};
-use super::failure;
 use super::finding::Finding;
-use super::gaps;
 use super::monitor::{Monitor, is_check_cleared, latest};
 use super::quorum::{self, QuorumState, Verdict, VerdictInputs};
 use super::rules::Severity;
-use crate::input::cluster::{QuorumClaim, choose_monmap, is_unrelated};
+use super::{failure, gaps};
 use crate::input::gaps::Gap;
-use crate::input::logs::{Instant, Kind};
+use crate::input::instant::Instant;
+use crate::input::logs::Kind;
 use crate::input::observation::{Evidence, Fact, Message, Monmap, Observation, parse_rank_placeholder};
+use crate::status_import::cluster::{QuorumClaim, choose_monmap, is_unrelated};
 
 /// The maximum number of monitors tracked. Corrupt input could otherwise name arbitrarily many.
 const MAX_MONITORS: usize = 64;

@@ -6,8 +6,8 @@
 use super::failure::{Failure, FailureKind};
 use super::monitor::{Monitor, is_check_cleared};
 use super::wording::name;
-use crate::input::cluster::QuorumClaim;
 use crate::input::observation::{Answer, Fact, Message, Observation, parse_rank_placeholder};
+use crate::status_import::cluster::QuorumClaim;
 use crate::text::{LocalizedText, Phrase};
 
 /// Two observations that cannot both be current.

@@ -4,10 +4,10 @@
 //! than that evidence. The failures that are found here remain, so that such a status cannot give an all-clear.
 
 use super::monitor::{FATAL_MESSAGES, Monitor, is_check_cleared};
-use crate::input::cluster::QuorumClaim;
-use crate::input::logs::Instant;
+use crate::input::instant::Instant;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::mon::State;
+use crate::status_import::cluster::QuorumClaim;
 
 /// A line that is older than this at the end of the logs is no longer considered current.
 pub(super) const MAX_AGE_US: i64 = 3_600_000_000;

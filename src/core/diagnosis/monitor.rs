@@ -2,7 +2,7 @@
 
 use super::failure::Failure;
 use crate::input::detail::Detail;
-use crate::input::logs::Instant;
+use crate::input::instant::Instant;
 use crate::input::observation::{Answer, Fact, Message, Observation};
 use crate::mon::State;
 

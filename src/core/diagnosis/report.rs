@@ -14,13 +14,13 @@ use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
 use super::{Cause, gaps, observed};
 use crate::input::Reading;
-use crate::input::cluster::{QuorumClaim, is_monmap_outdated};
 use crate::input::detail::HealthTopic;
 use crate::input::gaps::GapKind;
 use crate::input::logs::Run;
 use crate::input::observation::{Evidence, Fact, Observation};
 use crate::scenario::{Scenario, is_placeholder_name};
 use crate::shell::{Install, Method};
+use crate::status_import::cluster::{QuorumClaim, is_monmap_outdated};
 use crate::text::{Lang, LocalizedText, Phrase};
 
 #[derive(Clone, Debug, Default)]

@@ -8,9 +8,9 @@ use super::gaps;
 use super::quorum::QuorumState;
 use super::tolerance::Tolerance;
 use super::wording::{format_duration, join_names, name, names};
-use crate::input::cluster::QuorumClaim;
 use crate::input::observation::Observation;
 use crate::mon::State;
+use crate::status_import::cluster::QuorumClaim;
 use crate::text::{LocalizedText, Phrase};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -3,11 +3,11 @@
 use super::document::strip_formatting;
 use super::prompt::strip_prompt;
 use super::scenario_text::{first_statement_line, line_ranges, without_statements};
-use super::status::Outputs;
 use crate::scenario::Scenario;
 use crate::scenario::format::text::{ends_with_statement, is_mistaken_statement, is_statement, statement_keyword};
 use crate::scenario::limits::DOCUMENT_MAX;
 use crate::scenario::syntax::{DocError, Position};
+use crate::status_import::Outputs;
 use crate::text::{LocalizedText, Phrase};
 
 /// Lines with these words are Ceph's commands, or its output that no parser needs.

@@ -1,17 +1,17 @@
 //! Parses a single document: a scenario, or status output with any surrounding text.
 
 use super::beside_status;
-use super::decode::encoding::FILE_MAX;
-use super::decode::{encoding, keys, strip_colors, whitespace};
+use super::decode::encoding::{self, FILE_MAX};
 use super::exported_page::exported_scenario;
 use super::scenario_text::{self, ScenarioText, has_scenario_fields};
-use super::status::import::{self, hint};
-use super::status::{self, Outputs, refusal, surroundings};
 use crate::scenario::format::read::Reader;
 use crate::scenario::format::text::{has_valid_syntax, is_statement, statement_keyword, statement_keywords};
 use crate::scenario::syntax::{DocError, Position, Value, json};
 use crate::scenario::{self, Scenario, limits};
-use crate::text::Phrase;
+use crate::status_import::listing::{self, hint};
+use crate::status_import::{self, Outputs, refusal, surroundings};
+use crate::text::colors::strip_colors;
+use crate::text::{Phrase, keys, whitespace};
 
 /// A parsed input document: a scenario, either written by the user or derived from Ceph's status output.
 pub struct Document {
@@ -117,10 +117,10 @@ fn has_version_field(text: &str) -> bool {
 
 /// Reads an already parsed document: a scenario in its JSON form, or Ceph's JSON output.
 pub(crate) fn read_value(value: &Value) -> Result<Scenario, DocError> {
-    if import::classify(value) == import::JsonKind::Scenario {
+    if listing::classify(value) == listing::JsonKind::Scenario {
         return scenario::parse_value(value);
     }
-    Outputs::from_value(value).merge().map_err(|error| error.unwrap_or_else(|| import::no_monitors_error(value)))
+    Outputs::from_value(value).merge().map_err(|error| error.unwrap_or_else(|| listing::no_monitors_error(value)))
 }
 
 /// Parses a scenario that was passed as an object.
@@ -241,6 +241,6 @@ fn explain_unusable_input(text: &str, status_error: Option<DocError>) -> DocErro
     // Truncated JSON is explained as it is, because the start of each line can be mistaken for a log prefix.
     let is_truncated = status_error.is_none() && hint::is_truncated(text);
     let text = if is_truncated { whitespace::normalize(text) } else { strip_formatting(text) };
-    let json = if text.len() > limits::DOCUMENT_MAX { None } else { status::first_json_value(&text) };
+    let json = if text.len() > limits::DOCUMENT_MAX { None } else { status_import::first_json_value(&text) };
     refusal::explain_unusable_input(&text, status_error, json.as_ref())
 }

@@ -66,7 +66,7 @@ pub(super) fn excerpt_at(text: &str, offset: usize) -> Excerpt {
     Excerpt { text: format!("... {text}"), replacement }
 }
 
-pub(super) fn excerpt(text: &str) -> Excerpt {
+pub(crate) fn excerpt(text: &str) -> Excerpt {
     let masked = passwords::mask(text);
     let text = masked.trim();
     if text.len() > MAX_EXCERPT_CHARS

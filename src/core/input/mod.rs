@@ -11,28 +11,30 @@
 
 pub mod anonymize;
 mod beside_status;
-pub(crate) mod cluster;
 mod clusters;
 mod collector;
 mod decode;
 pub(crate) mod detail;
 mod document;
-mod excerpt;
+pub(crate) mod excerpt;
 pub mod exported_page;
 mod file_names;
 pub(crate) mod gaps;
 mod install;
+pub mod instant;
+pub(crate) mod leader;
 pub mod logs;
 pub mod masked_copy;
 pub mod observation;
 mod own_report;
 mod prompt;
 mod reader;
+mod scenario_evidence;
 mod scenario_text;
 pub mod source_errors;
-pub(crate) mod status;
 mod status_text;
 pub(crate) mod timeline;
+mod timestamp;
 pub mod warnings;
 mod watch;
 

@@ -3,7 +3,8 @@
 use super::detail::{CrashKind, Detail, SlowOps};
 use super::excerpt::Excerpt;
 use super::gaps::Gap;
-use super::logs::{Instant, Kind};
+use super::instant::Instant;
+use super::logs::Kind;
 use super::timeline::ClusterChange;
 use crate::mon::State;
 use crate::shell::Install;

@@ -4,10 +4,9 @@
 use std::ops::Range;
 
 use super::document::strip_formatting;
-use super::logs::parse::timestamp;
 use super::own_report::ReportFilter;
 use super::prompt::strip_prompt;
-use super::status::Outputs;
+use super::timestamp;
 use crate::scenario::format::text::{
     has_valid_syntax, is_continuation, is_statement, is_unmistakable_statement, statement_keyword,
     top_level_field_names,
@@ -16,6 +15,7 @@ use crate::scenario::limits::DOCUMENT_MAX;
 use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::{Cursor, DocError, Node, Position, Value, json};
 use crate::scenario::{self, Scenario};
+use crate::status_import::Outputs;
 use crate::text::{LocalizedText, Phrase};
 
 /// Maximum number of line ranges in the remark about skipped lines.

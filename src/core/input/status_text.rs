@@ -3,8 +3,8 @@
 use memchr::memmem;
 
 use super::decode::encoding::FILE_MAX;
-use super::status::{Outputs, surroundings};
 use crate::scenario::limits::DOCUMENT_MAX;
+use crate::status_import::{Outputs, surroundings};
 
 /// Maximum bytes of another tool's log to search for quoted status output.
 const MAX_SEARCHED_LOG_BYTES: usize = 1 << 20;

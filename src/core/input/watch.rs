@@ -5,7 +5,8 @@
 
 use std::ops::RangeInclusive;
 
-use super::logs::{Instant, Run};
+use super::instant::Instant;
+use super::logs::Run;
 use super::observation::{Fact, Monmap, Observation};
 
 /// Limits the memory and time that damaged input can use.

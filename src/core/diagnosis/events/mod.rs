@@ -5,7 +5,8 @@ mod sentences;
 use super::finding::{Finding, NextStep, Occurrence, render_step};
 use super::report::{Options, Report};
 use super::rules::{Confidence, step_for_incident};
-use crate::input::logs::{Certainty, Episode, Instant, Kind, Run, TimeBounds};
+use crate::input::instant::Instant;
+use crate::input::logs::{Certainty, Episode, Kind, Run, TimeBounds};
 use crate::text::{Lang, Phrase};
 pub(crate) use sentences::describe;
 

@@ -2,9 +2,9 @@
 
 use super::{SECOND_US, VerdictInputs, is_outage_since};
 use crate::diagnosis::monitor::{Monitor, is_check_cleared, latest};
-use crate::input::cluster::{MAX_HEALTH_LAG_SECS, QuorumClaim, is_monmap_outdated};
 use crate::input::observation::{Fact, Message, Observation};
 use crate::mon::State;
+use crate::status_import::cluster::{MAX_HEALTH_LAG_SECS, QuorumClaim, is_monmap_outdated};
 
 const MAX_HEALTH_LAG_US: i64 = MAX_HEALTH_LAG_SECS as i64 * SECOND_US;
 

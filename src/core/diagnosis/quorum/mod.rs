@@ -7,11 +7,12 @@ use serde::Serialize;
 
 use super::conflict::{self, Conflict};
 use super::monitor::Monitor;
-use crate::input::cluster::{QuorumClaim, StatusClaims, is_stray_solo_monmap, logged_leader};
-use crate::input::logs::Instant;
+use crate::input::instant::Instant;
+use crate::input::leader::logged_leader;
 use crate::input::observation::{Fact, Message, Monmap, Observation, Period};
 use crate::input::timeline::ClusterChange;
 use crate::mon::State;
+use crate::status_import::cluster::{QuorumClaim, StatusClaims, is_stray_solo_monmap};
 
 const SECOND_US: i64 = 1_000_000;
 /// The minimum number of consecutive elections in an election storm, excluding any that an operator requested.

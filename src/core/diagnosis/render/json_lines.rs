@@ -4,7 +4,8 @@ use serde::Serialize;
 
 use crate::diagnosis::events::{Event, timeline_monitor_names};
 use crate::diagnosis::{Cause, Confidence, Finding, NextStep, Options, Report};
-use crate::input::logs::{Election, Instant, Kind, Outage, Run};
+use crate::input::instant::Instant;
+use crate::input::logs::{Election, Kind, Outage, Run};
 use crate::text::{Lang, Phrase};
 
 /// The causes that are never merged into an event's line, because scripts select them by their own `kind`.

@@ -14,7 +14,8 @@ use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, latest};
 use crate::diagnosis::quorum::own_cluster_evidence;
 use crate::diagnosis::wording::{format_duration, name};
-use crate::input::logs::{Instant, Kind};
+use crate::input::instant::Instant;
+use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Monmap, Observation};
 use crate::mon::State;
 use crate::shell::Command::{

@@ -6,9 +6,9 @@ use super::other_checks::failing_checks;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::failure::MAX_AGE_US;
 use crate::diagnosis::quorum::{MIN_STABLE_QUORUM_AGE_SECS, MIN_STORM_ELECTIONS};
-use crate::input::cluster::QuorumClaim;
 use crate::input::detail::HealthTopic;
 use crate::input::observation::{Election, Fact, Observation};
+use crate::status_import::cluster::QuorumClaim;
 
 /// Returns the unexplained lines, unless the report already has a fault or a doubtful quorum.
 pub(super) fn find<'a>(context: &Context<'a, '_>) -> Vec<&'a Observation> {

@@ -3,18 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Collector, own_file_warning, unusable_input_error};
-use crate::input::cluster::{Ranking, StatusClaims, choose_monmap, logged_leader, rank_members};
 use crate::input::document::Document;
 use crate::input::file_names::{self, KnownNames};
 use crate::input::gaps::{Gap, GapKind};
+use crate::input::leader::logged_leader;
 use crate::input::logs::{LogReader, ReadProblem, Run};
 use crate::input::observation::{Evidence, Fact, Monmap, Observation, Source, parse_rank_placeholder};
 use crate::input::reader::Reading;
-use crate::input::status::Outputs;
 use crate::input::{clusters, timeline};
 use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Position};
 use crate::shell::Method;
+use crate::status_import::Outputs;
+use crate::status_import::cluster::{Ranking, StatusClaims, choose_monmap, rank_members};
 use crate::text::{Arg, Phrase};
 
 impl Collector {

@@ -11,11 +11,11 @@ use crate::input::file_names::{self, FileNameHints};
 use crate::input::gaps::{Gap, GapKind};
 use crate::input::observation::{Fact, Observation, Source};
 use crate::input::scenario_text::is_lone_sentence;
-use crate::input::status::import::hint::with_advice;
-use crate::input::status::{Outputs, scenario_evidence};
-use crate::input::{detail, install};
+use crate::input::{detail, install, scenario_evidence};
 use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Position};
+use crate::status_import::Outputs;
+use crate::status_import::listing::hint::with_advice;
 use crate::text::{LocalizedText, Phrase};
 
 /// What has been found in the file that is ending.

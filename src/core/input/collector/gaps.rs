@@ -4,7 +4,7 @@ use super::{Collector, OpenFile};
 use crate::input::decode::Problem;
 use crate::input::file_names;
 use crate::input::gaps::{Gap, GapKind, Scanner};
-use crate::input::status::Remainder;
+use crate::status_import::Remainder;
 use crate::text::Phrase;
 
 /// How much of a file's text, apart from its log entries, could be examined.

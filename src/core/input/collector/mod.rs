@@ -17,13 +17,13 @@ use super::masked_copy::MaskedCopy;
 use super::observation::{Evidence, Observation};
 use super::own_report::{self, ReportFilter};
 use super::reader::Progress;
-use super::status::Outputs;
-use super::status::refusal::with_next_step;
 use super::status_text::StatusText;
 use super::watch::Watch;
 use super::{file_names, install};
 use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Position};
+use crate::status_import::Outputs;
+use crate::status_import::refusal::with_next_step;
 use crate::text::{LocalizedText, Phrase};
 
 /// The number of lines at the start of each file that get two extra steps: detecting how Ceph was installed, and

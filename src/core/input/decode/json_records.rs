@@ -54,7 +54,7 @@ fn convert_journal_record(line: &[u8]) -> Option<String> {
     let host = first_field(&["_HOSTNAME"]).unwrap_or_else(|| "localhost".to_owned());
     let program = first_field(&["SYSLOG_IDENTIFIER", "_COMM"]).unwrap_or_else(|| "unknown".to_owned());
     let pid = first_field(&["_PID", "SYSLOG_PID"]).map(|pid| format!("[{pid}]")).unwrap_or_default();
-    let message = super::strip_colors(&first_field(&["MESSAGE"]).unwrap_or_default());
+    let message = crate::text::colors::strip_colors(&first_field(&["MESSAGE"]).unwrap_or_default());
     Some(format!("{time} {host} {program}{pid}: {}", message.trim_end().replace('\n', "\n    ")))
 }
 

@@ -6,10 +6,10 @@ use std::borrow::Cow;
 use encoding_rs::{DecoderResult, UTF_8};
 use memchr::{memchr, memchr3};
 
-use super::colors::{self, ESCAPE};
 use super::encoding::FILE_MAX;
-use super::{Sink, json_records, keys};
-use crate::text::Phrase;
+use super::{Sink, json_records};
+use crate::text::colors::{self, ESCAPE};
+use crate::text::{Phrase, keys};
 
 pub(super) struct LineSplitter {
     /// Decodes UTF-8, or UTF-16 if the text starts with its byte order mark.

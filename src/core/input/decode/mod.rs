@@ -4,17 +4,13 @@
 //! Input is pushed in chunks and nothing here does I/O, so the same code runs in the CLI and in a browser's worker.
 
 mod archive;
-mod colors;
 pub(super) mod encoding;
 mod format;
 mod gzip;
 mod json_records;
-pub(super) mod keys;
 mod lines;
-pub(super) mod whitespace;
 
 use archive::TarDecoder;
-pub(super) use colors::strip_colors;
 use format::Format;
 use gzip::GzipDecoder;
 use lines::LineSplitter;

@@ -1,7 +1,7 @@
 //! Parses the count, age and type of slow operations from Ceph's `slow ops` warnings.
 
 use super::{leading_number, text_after};
-use crate::input::logs::Instant;
+use crate::input::instant::Instant;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SlowOps {

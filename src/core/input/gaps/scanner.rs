@@ -7,7 +7,7 @@ use super::{Gap, GapKind, routine};
 use crate::input::excerpt::excerpt;
 use crate::input::logs::parse::origin::{parse_command, unit_in_title};
 use crate::input::observation::Source;
-use crate::input::status::{LineUse, is_part_of_status};
+use crate::status_import::{LineUse, is_part_of_status};
 
 /// Limits the memory for a file of unrelated text. A report names only the first gap that no finding explains.
 const MAX_GAPS: usize = 200;

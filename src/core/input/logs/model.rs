@@ -1,6 +1,6 @@
 //! The public data types of a log analysis.
 
-use super::parse::instant::Instant;
+use crate::input::instant::Instant;
 use crate::mon::named;
 
 /// A summary of one input file.

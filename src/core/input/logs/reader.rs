@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use crate::input::decode::Problem;
+use crate::input::instant::{HOUR, Instant};
 use crate::input::logs::analysis::zones;
 use crate::input::logs::model::{File, ReadProblem};
 use crate::input::logs::parse::entry_kind::EntryKind;
 use crate::input::logs::parse::event::Event;
 use crate::input::logs::parse::event_store::EventStore;
-use crate::input::logs::parse::instant::{HOUR, Instant};
 use crate::input::logs::parse::parser::{FileParser, ParsedFile};
 use crate::input::logs::run::Run;
 use crate::text::LocalizedText;

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::model::{File, ReadProblem};
-use super::parse::instant::{HOUR, format_zone};
 use super::run::Run;
+use crate::input::instant::{HOUR, format_zone};
 use crate::text::{LocalizedText, Phrase};
 
 /// The information that `build_remarks` needs in addition to the `Run`.

@@ -1,8 +1,8 @@
 //! Builds a scenario that follows the timing of the logs, for testing fixes.
 
 use super::analysis::incidents::Incident;
+use crate::input::instant::Instant;
 use crate::input::logs::model::{Election, Kind, TimeBounds};
-use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::Run;
 use crate::input::read;
 use crate::mon::rank::MONITORS_MAX;

@@ -11,15 +11,15 @@ use super::analysis::{changes, elections, outages, skew, stalls, states, victori
 use super::model::{Certainty, Election, File, Kind, Outage, State, StatePeriod, TimeBounds};
 use super::parse::event::{Event, EventKind, MonitorRef};
 use super::parse::event_store::EventStore;
-use super::parse::instant::Instant;
 use super::parse::line_store::{Line, LineStore};
 use super::parse::names::NameInterner;
 use super::parse::timebase::enclosing_range;
 use super::reader::Window;
 use super::remarks::{RemarkContext, build_remarks};
-use crate::input::cluster::Ranking;
+use crate::input::instant::Instant;
 use crate::input::timeline::ChangeRecord;
 use crate::mon::Release;
+use crate::status_import::cluster::Ranking;
 use crate::text::{LocalizedText, Phrase};
 
 /// The timeline that was reconstructed from a set of logs.

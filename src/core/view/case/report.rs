@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::diagnosis::events::Event;
 use crate::diagnosis::{Confidence, LearnMore, MonitorStatus, NextStep, Options, Quote, Report, RestartPlan, Severity};
-use crate::input::logs::{self, Line, Run};
+use crate::input::instant::Instant;
+use crate::input::logs::{Line, Run};
 use crate::mon::Time;
 use crate::text::{Lang, Phrase};
 use crate::view::recording::Recording;
@@ -129,8 +130,8 @@ impl CaseReport {
 }
 
 /// Formats a date range as `2026-11-23` or `2026-11-23 to 2026-11-25`.
-fn format_date_range(from: logs::Instant, to: Option<logs::Instant>, lang: Lang) -> String {
-    let [from, to] = [from, to.unwrap_or(from)].map(logs::Instant::date);
+fn format_date_range(from: Instant, to: Option<Instant>, lang: Lang) -> String {
+    let [from, to] = [from, to.unwrap_or(from)].map(Instant::date);
     if from == to { from } else { Phrase::LogsTo.with("from", from).with("to", to).text(lang) }
 }
 
@@ -172,7 +173,7 @@ impl ReportContext<'_> {
         }
     }
 
-    fn recording_time_us(&self, at: logs::Instant) -> Option<u64> {
+    fn recording_time_us(&self, at: Instant) -> Option<u64> {
         self.recording.map(|recording| recording.time_of(at).as_micros())
     }
 

@@ -1,7 +1,8 @@
 //! Extracts a chronological list of elections and incidents from parsed logs, and links each event to its cause.
 
 use crate::diagnosis::events::describe;
-use crate::input::logs::{Certainty, Election, Instant, Kind, Line, Reason, Run, TimeBounds};
+use crate::input::instant::Instant;
+use crate::input::logs::{Certainty, Election, Kind, Line, Reason, Run, TimeBounds};
 use crate::text::{Lang, Phrase};
 use crate::view::{EvidenceLevel, QuotedLine};
 

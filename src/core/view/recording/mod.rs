@@ -22,7 +22,7 @@ use serde::{Deserialize, Serialize};
 use super::source::{EventRow, EvidenceLevel, QuotedLine, window_around_now};
 use super::timeline::WallClock;
 use crate::experiment::real_run::RealRun;
-use crate::input::logs::Instant;
+use crate::input::instant::Instant;
 use crate::mon::{MonId, State, Time};
 
 /// The maximum number of causes listed in one row of the log.

@@ -2,7 +2,8 @@
 
 use super::events::{self, DescribedEvent};
 use super::{Election, Event, Monitor, Period, Recording, Status};
-use crate::input::logs::{Instant, Kind, Run, State, StatePeriod, TimeBounds};
+use crate::input::instant::Instant;
+use crate::input::logs::{Kind, Run, State, StatePeriod, TimeBounds};
 use crate::mon::rank::MONITORS_MAX;
 use crate::text::Lang;
 use crate::view::EvidenceLevel;

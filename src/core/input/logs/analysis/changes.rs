@@ -7,10 +7,10 @@ use super::incidents::{Incident, JOINED_MONMAP, MIN_FAILED_ELECTION_US, STARTED_
 use super::merge::{MergedEvent, MergedLog};
 use super::stalls::{self, Stall};
 use super::victories::started_round;
+use crate::input::instant::{Instant, SECOND};
 use crate::input::logs::model::{Certainty, Election, Kind, Outage};
 use crate::input::logs::parse::commands::MONMAP_COMMANDS;
 use crate::input::logs::parse::event::EventKind;
-use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::observation::Period;
 use crate::input::timeline::{ChangeRecord, ClusterChange, SettingChange};
 

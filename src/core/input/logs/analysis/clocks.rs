@@ -7,11 +7,11 @@
 use std::cmp::{Ordering, Reverse};
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::input::instant::Instant;
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::skew;
 use crate::input::logs::analysis::victories::{Victory, started_round};
 use crate::input::logs::parse::event::{EventKind, Provenance};
-use crate::input::logs::parse::instant::Instant;
 
 /// Two monitors whose clocks are compared.
 type MonitorPair = (usize, usize);

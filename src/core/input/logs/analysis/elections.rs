@@ -1,10 +1,10 @@
 //! Reconstructs each election from the logs: which monitor called it, why, and which monitor won.
 
+use crate::input::instant::Instant;
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories::{Victory, started_round};
 use crate::input::logs::model::{Certainty, Election, Reason};
 use crate::input::logs::parse::event::EventKind;
-use crate::input::logs::parse::instant::Instant;
 
 const SECOND: i64 = 1_000_000;
 

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use super::clocks::Clock;
 use super::incidents::{Incident, IncidentIndex, JOINED_MONMAP, REMOVED_FROM_MONMAP, STARTED_AFTER_REMOVAL};
+use crate::input::instant::{Instant, SECOND};
 use crate::input::logs::model::{Certainty, Election, Kind, Reason, TimeBounds};
 use crate::input::logs::parse::commands::MONMAP_COMMANDS;
-use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::Run;
 
 /// The largest clock offset that is not reported as skew: the default of `mon_clock_drift_allowed`.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::input::instant::Instant;
 use crate::input::logs::analysis::elections::is_call;
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::skew::Skew;
@@ -10,7 +11,6 @@ use crate::input::logs::analysis::{links, losses, probing};
 use crate::input::logs::model::{Certainty, Election, Kind, Reason, TimeBounds};
 use crate::input::logs::parse::commands::REMOVAL_COMMAND_INDEXES;
 use crate::input::logs::parse::event::{EventKind, Provenance};
-use crate::input::logs::parse::instant::Instant;
 
 pub(in crate::input) const SECOND: i64 = 1_000_000;
 

@@ -1,12 +1,12 @@
 //! Detects broken links: pairs of running monitors that cannot reach each other.
 
+use crate::input::instant::Instant;
 use crate::input::logs::analysis::incidents::{Incident, SECOND, shows_mon_running};
 use crate::input::logs::analysis::losses::{DetectionDelay, MAX_RECONNECT_DELAY_US};
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories::started_round;
 use crate::input::logs::model::{Certainty, Election, Kind, Reason, TimeBounds};
 use crate::input::logs::parse::event::EventKind;
-use crate::input::logs::parse::instant::Instant;
 
 /// Maximum time between the victories of two monitors that alternate as leader.
 const MAX_LEADER_SWAP_US: i64 = 30 * SECOND;

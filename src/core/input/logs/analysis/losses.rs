@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::input::instant::Instant;
 use crate::input::logs::analysis::clocks::MAX_TIE_US;
 use crate::input::logs::analysis::elections::is_call;
 use crate::input::logs::analysis::incidents::{Incident, IncidentIndex, SECOND, shows_mon_running};
@@ -10,7 +11,6 @@ use crate::input::logs::analysis::victories;
 use crate::input::logs::model::{Certainty, Election, Kind, Reason, TimeBounds};
 use crate::input::logs::parse::commands::REMOVAL_COMMAND_INDEXES;
 use crate::input::logs::parse::event::{EventKind, Provenance};
-use crate::input::logs::parse::instant::Instant;
 
 /// The time from a leader's failure to a peon's timeout, which fires 10 s after the last lease. Includes a margin for
 /// busy hosts.

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::input::instant::Instant;
 use crate::input::logs::parse::event::{Event, EventKind, MonitorRef, Precision, Provenance};
-use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::names::NameInterner;
 use crate::scenario::addr_key;
 

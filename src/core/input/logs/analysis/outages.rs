@@ -2,8 +2,8 @@
 
 use super::incidents::{Incident, IncidentIndex};
 use super::stalls::{self, Stall};
+use crate::input::instant::{Instant, SECOND};
 use crate::input::logs::model::{Election, Outage, Reason};
-use crate::input::logs::parse::instant::{Instant, SECOND};
 
 const ACCEPT_TIMEOUT_US: i64 = 10 * SECOND;
 const LEASE_TIMEOUT_US: i64 = 10 * SECOND;

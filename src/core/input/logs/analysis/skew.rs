@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::incidents::Incident;
 use super::merge::{MergedEvent, MergedLog};
+use crate::input::instant::{MINUTE, SECOND};
 use crate::input::logs::model::{Certainty, Kind, TimeBounds};
 use crate::input::logs::parse::event::{EventKind, Provenance};
-use crate::input::logs::parse::instant::{MINUTE, SECOND};
 
 /// Maximum gap between warnings in one period of skew. The leader repeats its check every 5 minutes, and the health
 /// summary every 10.

@@ -7,9 +7,9 @@ use super::elections::is_call;
 use super::losses::LEADER_DETECTION;
 use super::merge::MergedLog;
 use super::victories::{monmap_members, started_round};
+use crate::input::instant::{Instant, SECOND};
 use crate::input::logs::model::Election;
 use crate::input::logs::parse::event::EventKind;
-use crate::input::logs::parse::instant::{Instant, SECOND};
 
 /// Minimum duration of a stall. A monitor that can reach a majority calls an election sooner after a timeout.
 pub(in crate::input) const MIN_STALL_US: i64 = 10 * SECOND;

@@ -3,9 +3,9 @@
 use super::incidents::Incident;
 use super::merge::MergedLog;
 use super::stalls::{self, Stall};
+use crate::input::instant::Instant;
 use crate::input::logs::model::{Certainty, Election, Kind, State, StatePeriod, TimeBounds};
 use crate::input::logs::parse::event::EventKind;
-use crate::input::logs::parse::instant::Instant;
 
 const UNKNOWN_STATE: (State, Certainty) = (State::Unknown, Certainty::Unknown);
 

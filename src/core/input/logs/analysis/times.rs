@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::victories::round_epoch;
+use crate::input::instant::{Instant, MINUTE, SECOND};
 use crate::input::logs::parse::event::{Event, EventKind, MonitorRef, Precision, Provenance};
 use crate::input::logs::parse::event_store::EventStore;
-use crate::input::logs::parse::instant::{Instant, MINUTE, SECOND};
 use crate::input::logs::parse::timebase::{LineTime, Timebase, enclosing_range};
 
 /// Inferred time zone offsets are rounded to a multiple of this duration.

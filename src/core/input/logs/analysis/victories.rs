@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::input::instant::Instant;
 use crate::input::logs::analysis::elections::is_call;
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::parse::event::EventKind;
-use crate::input::logs::parse::instant::Instant;
 
 /// Maximum time between log lines that are attributed to the same victory.
 const MAX_VICTORY_SPREAD_US: i64 = 500_000;

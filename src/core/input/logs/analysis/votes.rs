@@ -1,8 +1,8 @@
 //! Extracts votes, which are logged only at `debug_mon = 5` or higher.
 
 use super::merge::{MergedEvent, MergedLog};
+use crate::input::instant::Instant;
 use crate::input::logs::parse::event::EventKind;
-use crate::input::logs::parse::instant::Instant;
 
 /// One monitor's vote for another. `from` and `to` are indexes into [`crate::input::logs::Run::monitors`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

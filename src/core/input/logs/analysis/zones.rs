@@ -3,9 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::input::instant::{HOUR, Instant, MINUTE};
 use crate::input::logs::parse::event::{MonitorRef, Provenance};
 use crate::input::logs::parse::event_store::EventStore;
-use crate::input::logs::parse::instant::{HOUR, Instant, MINUTE};
 use crate::input::logs::parse::timebase::{Segment, Zones, distance_to_range_us, range_union};
 
 /// A zone that some timestamps show.

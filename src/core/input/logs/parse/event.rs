@@ -1,6 +1,6 @@
 //! The events that log lines are parsed into.
 
-use crate::input::logs::parse::instant::Instant;
+use crate::input::instant::Instant;
 use crate::input::logs::parse::timebase::LineTime;
 
 /// A log line's reference to a monitor.

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::event::{Event, EventKind, MonitorRef};
-use super::instant::{HOUR, Instant};
 use super::line_store::LineStore;
 use super::names::NameInterner;
 use super::timebase::{LineTime, Timebase};
+use crate::input::instant::{HOUR, Instant};
 use crate::input::logs::analysis::times::TimeCorrections;
 use crate::input::logs::reader::Window;
 

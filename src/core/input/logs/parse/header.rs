@@ -5,7 +5,7 @@ use memchr::{memchr, memchr_iter, memmem};
 
 use super::event::Provenance;
 use super::mentions;
-use super::timestamp::{self, LogTimestamp};
+use crate::input::timestamp::{self, LogTimestamp};
 
 /// A timestamped log line, split into its header fields and message.
 #[derive(Clone, Copy, Debug)]

@@ -2,9 +2,9 @@
 
 use super::event::{EventKind, Provenance};
 use super::header::{Component, Entry, MessageBody};
-use super::instant::Instant;
 use super::pattern::EventMatch;
 use super::timebase::LineTime;
+use crate::input::instant::Instant;
 
 /// One logical log entry. It may span several wrapped lines, or be part of a line that lost its line breaks.
 pub(super) struct Record<'a> {

@@ -4,11 +4,11 @@ use super::commands::{self, Command};
 use super::event::{Event, EventKind, MonitorRef, Precision, Provenance};
 use super::event_store::EventStore;
 use super::header::{Component, Entry, MessageBody};
-use super::instant::{Instant, SECOND};
 use super::names::{NameInterner, parse_number, parse_rank, parse_seconds_as_ms};
 use super::pattern::{Captures, EventMatch};
 use super::record::Record;
 use super::timebase::LineTime;
+use crate::input::instant::{Instant, SECOND};
 
 /// Minimum time without log lines that is recorded as a gap, during which the monitor may have been paused.
 const MIN_LOG_GAP_US: i64 = 4 * SECOND;

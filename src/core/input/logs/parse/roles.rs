@@ -4,10 +4,10 @@
 //! therefore show two leaders at once.
 
 use super::event::EventKind;
-use super::instant::Instant;
 use super::names::parse_number;
 use super::pattern::{self, EventMatch};
 use super::{header, mentions};
+use crate::input::instant::Instant;
 use crate::input::logs::analysis::victories::round_epoch;
 use crate::mon::{Rank, State};
 

@@ -12,7 +12,7 @@ use super::sync_loop::{SyncLine, SyncLoop};
 use super::tally::{ObservationSet, merge_periods};
 use crate::input::detail::Detail;
 use crate::input::excerpt::excerpt;
-use crate::input::logs::Instant;
+use crate::input::instant::Instant;
 use crate::input::observation::{Fact, Message, Observation, Period, Source};
 use crate::mon::State;
 

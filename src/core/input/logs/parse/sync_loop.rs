@@ -3,9 +3,9 @@
 //! Ceph logs these lines only with `debug_mon` at 10 or above. They are often quoted after `grep`, so either
 //! `sync_finish` or `too far ahead` lines are enough on their own.
 
-use super::instant::{Instant, SECOND};
 use super::names::parse_number;
 use super::tally::merge_periods;
+use crate::input::instant::{Instant, SECOND};
 use crate::input::observation::{Fact, Message, Observation, Period, Source};
 
 /// One restart is normal: a monitor fetches the versions that it missed during a full sync.

@@ -7,9 +7,9 @@ use jiff::civil::Weekday;
 
 use super::event::Provenance;
 use super::header::Entry;
-use super::instant::{DAY, HOUR, Instant, MINUTE, SECOND};
-use super::timestamp::LogTimestamp;
+use crate::input::instant::{DAY, HOUR, Instant, MINUTE, SECOND};
 use crate::input::logs::reader::TimeDefaults;
+use crate::input::timestamp::LogTimestamp;
 
 /// Maximum number of segments. Bounds memory for input whose timestamp format changes on every line.
 const MAX_SEGMENTS: usize = 100_000;

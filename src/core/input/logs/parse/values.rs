@@ -5,7 +5,7 @@ use super::mentions;
 use super::origin::{self, Source};
 use crate::input::detail::SystemError;
 use crate::input::observation::{Fact, Message, rank_placeholder};
-use crate::input::status;
+use crate::status_import;
 
 /// A line that matches a row of the message table, split around the row's keywords.
 pub(super) struct KeywordMatch<'a> {
@@ -273,7 +273,7 @@ pub(super) fn parse_ignored_peer(hit: &KeywordMatch<'_>, message: Message) -> Op
     }
 
     let peer_text = hit.before.rsplit_once(" peer ").map_or(hit.after, |(_, rest)| rest);
-    let address = status::plain_address(first_word(peer_text));
+    let address = status_import::plain_address(first_word(peer_text));
     let is_valid = address.parse::<std::net::SocketAddr>().is_ok();
     Some(ParsedMessage { fact: Fact::Message(message, is_valid.then_some(address)), attribution: writer_only() })
 }
@@ -342,7 +342,7 @@ pub(super) fn parse_bind_error(hit: &KeywordMatch<'_>, message: Message) -> Opti
         message
     };
 
-    let address = status::plain_address(first_word(hit.after).trim_end_matches(':'));
+    let address = status_import::plain_address(first_word(hit.after).trim_end_matches(':'));
     let is_monitor_port = address.ends_with(":3300") || address.ends_with(":6789");
     let attribution = if is_monitor_port { writer_only() } else { Attribution::VerifiedWriter };
     Some(with_value(message, &address, attribution))
@@ -442,7 +442,7 @@ pub(super) fn parse_monmap_line(hit: &KeywordMatch<'_>, _: Message) -> Option<Pa
     if !hit.is_log_entry {
         return None;
     }
-    let monmap = status::parse_logged_monmap(hit.line)?;
+    let monmap = status_import::parse_logged_monmap(hit.line)?;
     Some(ParsedMessage { fact: Fact::Monmap(monmap), attribution: Attribution::Monitors(Vec::new()) })
 }
 

@@ -1,9 +1,9 @@
 //! Parses the monmap from `ceph mon dump` and `monmaptool --print`.
 
 use super::{LineCursor, ParseResult, ParsedOutput, parse_monmap};
-use crate::input::status::import::parse_dump;
 use crate::scenario::format::keywords::STORED_MAP_COMMANDS;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Position};
+use crate::status_import::listing::parse_dump;
 use crate::text::Phrase;
 
 /// Maximum lines of one dump: enough for the header and every monitor, even if pasting added blank lines.

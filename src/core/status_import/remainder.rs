@@ -58,7 +58,7 @@ pub(super) enum OutputUse {
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(in crate::input) enum LineUse {
+pub(crate) enum LineUse {
     #[default]
     Unused,
     /// The line is part of an output that was parsed. Only the text after that output is kept.
@@ -67,9 +67,9 @@ pub(in crate::input) enum LineUse {
     Rejected,
 }
 
-pub(in crate::input) struct Remainder {
+pub(crate) struct Remainder {
     /// The last line of the newest status.
-    pub(in crate::input) status_line: Option<u32>,
+    pub(crate) status_line: Option<u32>,
     /// The lines from `status_line` on, or all lines if there is no status.
     lines: Vec<(String, LineUse)>,
 }
@@ -104,7 +104,7 @@ impl Remainder {
     }
 
     /// Puts back the lines of `original` that were changed in `parsed_text`, and that no parser used.
-    pub(in crate::input) fn restore_lines(&mut self, original: &str, parsed_text: &str) {
+    pub(crate) fn restore_lines(&mut self, original: &str, parsed_text: &str) {
         let parsed_lines = parsed_text.lines().chain(std::iter::repeat(""));
         let line_pairs = original.lines().zip(parsed_lines).skip(self.status_line.unwrap_or(1) as usize - 1);
         for (index, (line, parsed_line)) in line_pairs.enumerate() {
@@ -120,7 +120,7 @@ impl Remainder {
     }
 
     /// Returns the text of a line that was not parsed. Blank lines at the end of the text may not have been kept.
-    pub(in crate::input) fn line(&self, number: u64) -> (&str, LineUse) {
+    pub(crate) fn line(&self, number: u64) -> (&str, LineUse) {
         let index = number.checked_sub(self.status_line.unwrap_or(1).into());
         match index.and_then(|index| self.lines.get(index as usize)) {
             Some((text, line_use)) => (text, *line_use),
@@ -128,7 +128,7 @@ impl Remainder {
         }
     }
 
-    pub(in crate::input) fn has_line(&self, line: &str) -> bool {
+    pub(crate) fn has_line(&self, line: &str) -> bool {
         self.lines.iter().any(|(text, _)| text.trim() == line)
     }
 
@@ -141,7 +141,7 @@ impl Remainder {
 
 /// Whether the line belongs to `ceph status`, `ceph mon stat`, `quorum_status` or `mon_status`, and is not one of the
 /// lines that follow the quorum.
-pub(in crate::input) fn is_part_of_status(line: &str) -> bool {
+pub(crate) fn is_part_of_status(line: &str) -> bool {
     const JSON_FIELDS: [&str; 6] =
         ["\"rank\":", "\"health\":", "\"election_epoch\":", "\"quorum\":", "\"quorum_names\":", "\"monmap\":"];
     let is_service_line = line.starts_with("mon: ") && line.contains(" daemon");

@@ -1,9 +1,9 @@
 //! Converts the monitors that a command listed into a scenario in which all are running.
 
-use crate::input::status::Listing;
 use crate::mon::{Edition, MonId, Release};
 use crate::scenario::{Origin, RankOrder, ReportedLeader, Scenario, limits, rank_order};
 use crate::sim::{MonSpec, Session};
+use crate::status_import::Listing;
 use crate::text::Phrase;
 
 pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {

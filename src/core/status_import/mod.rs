@@ -3,25 +3,25 @@
 //! `surroundings` strips the enclosing text. `gather` then finds the output of each command, and `commands` parses it
 //! into observations and lists of monitors.
 
+pub(crate) mod cluster;
 mod commands;
 pub(super) mod facts;
 mod gather;
-pub(super) mod import;
+pub(crate) mod listing;
 mod objects;
 mod outputs;
 pub(super) mod refusal;
 mod remainder;
-pub(super) mod scenario_evidence;
 mod summary;
 pub(super) mod surroundings;
 mod xml;
 mod yaml;
 
-pub(super) use import::{Listing, plain_addr as plain_address};
+pub(super) use listing::{Listing, plain_addr as plain_address};
 pub(crate) use outputs::Outputs;
 pub(super) use remainder::{LineUse, Remainder, is_part_of_status};
 
-use super::observation::Monmap;
+use crate::input::observation::Monmap;
 use crate::scenario::syntax::Value;
 
 /// Returns the first JSON object or list in a text. Nothing is pruned, so the caller must limit the size of the text.
@@ -32,6 +32,6 @@ pub(super) fn first_json_value(text: &str) -> Option<Value> {
 
 /// Parses a monmap from a log line such as `monmap e3: 3 mons at {a=…,b=…,c=…}`.
 pub(super) fn parse_logged_monmap(line: &str) -> Option<Monmap> {
-    let listing = import::parse_mon_stat(&[line], 0)?.ok()?;
+    let listing = listing::parse_mon_stat(&[line], 0)?.ok()?;
     Some(listing.monmap())
 }

@@ -1,11 +1,11 @@
 //! Finds command output in a text, including output nested in quoted strings, and passes it to the matching parser.
 
 use super::commands::{FORMATS, LineCursor, OutputFormat, ParseResult, text_field};
+use super::listing::hint;
 use super::objects::{Fragment, find_fragments, unescape};
 use super::outputs::Outputs;
 use super::remainder::OutputSpan;
 use super::{xml, yaml};
-use crate::input::status::import::hint;
 use crate::scenario::syntax::json::print;
 use crate::scenario::syntax::{Data, DocError, Node, Position, Value};
 use crate::text::Phrase;

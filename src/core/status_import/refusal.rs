@@ -1,7 +1,7 @@
 //! Explains input that describes no cluster, and says which command to run instead.
 
 use super::gather::end_position;
-use crate::input::status::import::{self, hint};
+use super::listing::{self, hint};
 use crate::scenario::syntax::{DocError, Position, Value};
 use crate::text::{LocalizedText, Phrase};
 
@@ -69,22 +69,18 @@ fn find_error_line(text: &str) -> Option<u32> {
 }
 
 /// Appends advice on which command to run to a description of the input.
-pub(in crate::input) fn with_next_step(description: impl Into<LocalizedText>) -> LocalizedText {
+pub(crate) fn with_next_step(description: impl Into<LocalizedText>) -> LocalizedText {
     Phrase::GivenThen.with("what", description.into()).with("instead", Phrase::GivenInstead)
 }
 
-pub(in crate::input) fn reject<T>(description: Phrase) -> Result<T, DocError> {
+pub(crate) fn reject<T>(description: Phrase) -> Result<T, DocError> {
     Err(DocError::new(Position::NOWHERE, with_next_step(description)))
 }
 
 /// Returns the error for a text that is neither a scenario nor usable status output.
 ///
 /// `output_error` is the error from parsing any command output in the text, and `json` is the text's first JSON value.
-pub(in crate::input) fn explain_unusable_input(
-    text: &str,
-    output_error: Option<DocError>,
-    json: Option<&Value>,
-) -> DocError {
+pub(crate) fn explain_unusable_input(text: &str, output_error: Option<DocError>, json: Option<&Value>) -> DocError {
     if hint::is_truncated(text) {
         return DocError::new(truncation_position(text), Phrase::PrintedCutOff);
     }
@@ -131,7 +127,7 @@ fn identify_other_output(text: &str, json: Option<&Value>) -> Option<DocError> {
     let Some(json) = json else {
         return hint::for_text(text).map(|hint| DocError::new(Position { line: 1, column: 1 }, hint));
     };
-    let error = import::no_monitors_error(json);
+    let error = listing::no_monitors_error(json);
     let is_recognized = error.message != hint::with_advice(Phrase::PrintedNeither.into());
     is_recognized.then_some(error)
 }

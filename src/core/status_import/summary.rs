@@ -1,12 +1,12 @@
 //! Converts brief command output, which names the monitors but may omit their addresses, ranks or states, into a
 //! `ParsedOutput`.
 
+use super::cluster::natural_sort_key;
 use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
-use crate::input::cluster::natural_sort_key;
+use super::listing::{Listing, Member, is_printed_addr, plain_addr};
 use crate::input::detail::Detail;
 use crate::input::observation::{Fact, Monmap, Observation, Quorum, Source};
-use crate::input::status::import::{Listing, Member, is_printed_addr, plain_addr};
 use crate::mon::{Edition, Rank, RankSet};
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{addr_key, limits};

@@ -10,9 +10,9 @@ use std::collections::BTreeSet;
 
 use super::{choose_monmap, is_stray_solo_monmap, is_unrelated, known_to_differ};
 use crate::input::observation::{Answer, Fact, Member, Monmap, Observation};
-use crate::input::status::Listing;
 use crate::mon::{Edition, Release, Strategy};
 use crate::scenario::{Scenario, limits};
+use crate::status_import::Listing;
 use crate::text::{LocalizedText, Phrase};
 
 /// Maximum number of `mon_status` answers to use. Damaged input can name any number of monitors.
@@ -41,7 +41,7 @@ struct ObservedCluster<'a> {
 
 /// Builds a scenario for the observed cluster. Returns `None` if no listing describes the chosen monmap well enough to
 /// simulate it. `logged_leader` and `logged_release` are used if the outputs do not name them.
-pub(in crate::input) fn derive_scenario(
+pub(crate) fn derive_scenario(
     observations: &[Observation],
     outputs: Vec<CommandOutput<'_>>,
     logged_leader: Option<&str>,

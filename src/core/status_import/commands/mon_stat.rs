@@ -2,8 +2,8 @@
 
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, ParsedOutput, integer_field, text_field};
-use crate::input::status::import::{hint, parse_mon_stat};
 use crate::scenario::syntax::{DocError, Node};
+use crate::status_import::listing::{hint, parse_mon_stat};
 use crate::text::Phrase;
 
 /// Like `parse_text`, but accepts only the `monmap e1: …` form, so that the line is attributed to `ceph status`.

@@ -1,11 +1,11 @@
 //! Rebuilds observations from an imported scenario, whose original output is no longer available.
 
-use super::facts::{new_member, new_observation};
 use crate::input::gaps::{Gap, GapKind};
 use crate::input::observation::{Answer, Evidence, Fact, Member, Monmap, Observation, Quorum, Source};
 use crate::mon::{MonId, Strategy};
 use crate::scenario::{Origin, ReportedLeader, Scenario};
 use crate::sim::{MonSpec, default_addr};
+use crate::status_import::facts::{new_member, new_observation};
 
 /// The commands whose output always has the whole monmap.
 const MONMAP_COMMANDS: [&str; 4] =

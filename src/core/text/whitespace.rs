@@ -3,7 +3,7 @@
 use crate::scenario::syntax::characters::{is_invisible, is_line_break};
 
 /// Converts line breaks to `\n` and spaces and hyphens to ASCII, and removes invisible characters.
-pub(in crate::input) fn normalize(text: &str) -> String {
+pub(crate) fn normalize(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(offset) = rest.find(|c: char| replacement_for(c).is_some()) {

@@ -2,16 +2,16 @@
 
 use std::net::SocketAddr;
 
-use super::import::{self, Listing};
+use super::listing::{self, Listing};
 use crate::input::observation::{Fact, Member, Monmap, Observation, Quorum, Source};
 use crate::mon::{Rank, Strategy};
 
-pub(super) fn new_observation(fact: Fact, monitors: Vec<String>) -> Observation {
+pub(crate) fn new_observation(fact: Fact, monitors: Vec<String>) -> Observation {
     Observation::new(fact, monitors, Source::default())
 }
 
 /// Creates a monmap member. A redacted or unassigned address is treated as unknown.
-pub(super) fn new_member(name: &str, address: &str, has_known_rank: bool) -> Member {
+pub(crate) fn new_member(name: &str, address: &str, has_known_rank: bool) -> Member {
     let is_usable = address.parse::<SocketAddr>().is_ok_and(|address| !address.ip().is_unspecified());
     Member { name: name.to_owned(), address: is_usable.then(|| address.to_owned()), has_known_rank }
 }
@@ -23,7 +23,7 @@ impl Listing {
         let is_classic = (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic;
         // A summary shows only the ranks of the quorum.
         let quorum = self.quorum.unwrap_or_default();
-        let to_member = |(position, mon): (usize, &import::Member)| {
+        let to_member = |(position, mon): (usize, &listing::Member)| {
             let is_in_quorum = quorum.iter().any(|rank| usize::from(rank.0) == position);
             new_member(&mon.name, &mon.addr, !self.is_summary || is_in_quorum)
         };

@@ -2,10 +2,10 @@
 //! HTML. Line numbers are preserved where possible, so that errors point to the right line.
 
 use super::objects::has_unmatched_quote;
-use crate::input::decode::strip_colors;
+use crate::text::colors::strip_colors;
 
 /// Returns the text with all recognized formatting removed.
-pub(in crate::input) fn strip_formatting(text: &str) -> String {
+pub(crate) fn strip_formatting(text: &str) -> String {
     let mut text = strip_colors(text);
     if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|marker| text.contains(marker)) {
         text = decode_html_entities(strip_html_tags(&text));

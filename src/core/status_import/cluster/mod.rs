@@ -1,18 +1,16 @@
 //! Chooses one monmap and one quorum from the observations, and derives the scenario that simulates them.
 
-mod leader;
 mod monmap;
 mod quorum;
 mod ranks;
 mod scenario;
 
-pub(crate) use leader::logged_leader;
 pub(crate) use monmap::{choose_monmap, is_monmap_outdated, is_stray_solo_monmap, is_unrelated};
 pub(crate) use quorum::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims};
 pub(crate) use ranks::{Ranking, natural_sort_key, rank_members};
 pub(super) use scenario::derive_scenario;
 
 /// Whether both values are present and unequal.
-fn known_to_differ<T: PartialEq>(a: &Option<T>, b: &Option<T>) -> bool {
+pub(crate) fn known_to_differ<T: PartialEq>(a: &Option<T>, b: &Option<T>) -> bool {
     a.is_some() && b.is_some() && a != b
 }

@@ -1,8 +1,8 @@
 //! Finds the leader of a quorum in the logs, because `ceph status` often does not name it.
 
-use super::{QuorumClaim, known_to_differ};
 use crate::input::observation::{Election, Fact, Message, Observation};
 use crate::mon::State;
+use crate::status_import::cluster::{QuorumClaim, known_to_differ};
 
 /// Returns the leader of the quorum in `status`, if the logs end with that quorum and show who leads it.
 pub(crate) fn logged_leader<'a>(status: &QuorumClaim<'_>, observations: &'a [Observation]) -> Option<&'a str> {

@@ -19,7 +19,7 @@ mod rook;
 mod status;
 mod time_sync_status;
 
-use super::import::{self, Listing};
+use super::listing::{self, Listing};
 use super::summary::ListedMon;
 use crate::input::excerpt::excerpt;
 use crate::input::observation::{Observation, Source};
@@ -166,7 +166,7 @@ fn parse_monmap(node: &Node<'_>) -> ParseResult {
         }
     }
 
-    ParsedOutput::from_listing(import::read_listing(node)?, |error| monmap.attach_location(error))
+    ParsedOutput::from_listing(listing::read_listing(node)?, |error| monmap.attach_location(error))
 }
 
 pub(super) fn text_field(node: &Node<'_>, name: &str) -> Option<String> {

@@ -2,8 +2,8 @@
 
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, ParsedOutput, integer_field, parse_monmap, text_field};
-use crate::input::status::import::hint;
 use crate::scenario::syntax::{DocError, Node, Number};
+use crate::status_import::listing::hint;
 use crate::text::Phrase;
 
 /// Parses `mon: 3 daemons, quorum a,b (age 2h) [leader: a], out of quorum: c`.

@@ -3,8 +3,8 @@
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, integer_field, text_field};
 use crate::input::observation::Source;
-use crate::input::status::import::is_printed_addr;
 use crate::scenario::syntax::Node;
+use crate::status_import::listing::is_printed_addr;
 
 const COMMAND: &str = "pvesh get ceph/mon";
 

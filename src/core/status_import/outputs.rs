@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::cluster::{derive_scenario, rank_members};
 use super::commands::{ParseResult, ParsedOutput};
 use super::gather;
-use super::import::Listing;
+use super::listing::Listing;
 use super::refusal::with_next_step;
 use super::remainder::{OutputSpan, OutputUse, Remainder};
-use crate::input::cluster::{derive_scenario, rank_members};
 use crate::input::excerpt::{Excerpt, excerpt};
 use crate::input::observation::{Fact, Observation, Source};
 use crate::mon::Release;
@@ -33,7 +33,7 @@ pub(crate) struct Outputs {
     pending_uses: Vec<OutputUse>,
     spans: Vec<(OutputSpan, OutputUse)>,
     /// The end of the text, if the outputs were read from one.
-    pub(in crate::input) remainder: Option<Remainder>,
+    pub(crate) remainder: Option<Remainder>,
     /// While nested text is being scanned, the line of the file that contains it. Outputs in the nested text are
     /// reported at this line.
     pub(super) outer_line: Option<u32>,
@@ -168,17 +168,17 @@ impl Outputs {
     }
 
     /// Returns the line at which the first output begins, or `None` if there is no output.
-    pub(in crate::input) fn first_line(&self) -> Option<u32> {
+    pub(crate) fn first_line(&self) -> Option<u32> {
         let error_line = self.parse_error.as_ref().map(|error| error.line);
         self.entries.iter().map(|output| output.line).chain(error_line).min()
     }
 
     /// Returns the numbers of the lines that belong to an output, if the outputs were read from one text.
-    pub(in crate::input) fn used_lines(&self) -> BTreeSet<u32> {
+    pub(crate) fn used_lines(&self) -> BTreeSet<u32> {
         self.spans.iter().flat_map(|(span, _)| span.first_line..=span.last_line).collect()
     }
 
-    pub(in crate::input) fn has_command(&self, command: &str) -> bool {
+    pub(crate) fn has_command(&self, command: &str) -> bool {
         self.entries.iter().any(|output| output.command == command)
     }
 
@@ -263,7 +263,7 @@ mod tests {
     #[test]
     fn each_sample_is_attributed_to_its_commands() {
         let mut sample_lines = Vec::new();
-        let lines = include_str!("../../../../tests/pasted/variants.txt").lines();
+        let lines = include_str!("../../../tests/pasted/variants.txt").lines();
         for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
             let Some(expected) = line.strip_prefix("=> ") else {
                 sample_lines.push(line);
