@@ -11,8 +11,9 @@ use super::{failure, gaps};
 use crate::input::gaps::Gap;
 use crate::input::instant::Instant;
 use crate::input::logs::Kind;
-use crate::input::observation::{Evidence, Fact, Message, Monmap, Observation, parse_rank_placeholder};
-use crate::status_import::cluster::{QuorumClaim, choose_monmap, is_unrelated};
+use crate::input::observation::{Evidence, Fact, Message, Observation, QuorumClaim};
+use crate::status_import::cluster::{ClusterView, choose_monmap, is_unrelated};
+use crate::status_import::observation::{Monmap, parse_rank_placeholder};
 
 /// The maximum number of monitors tracked. Corrupt input could otherwise name arbitrarily many.
 const MAX_MONITORS: usize = 64;
@@ -319,7 +320,7 @@ fn find_cluster_conflict<'a>(
 
     observations
         .iter()
-        .filter(|observation| is_unrelated(observation, chosen_monmap) || is_foreign_quorum(observation, chosen))
+        .filter(|observation| is_unrelated(*observation, chosen_monmap) || is_foreign_quorum(observation, chosen))
         .find_map(|other| Conflict::between_clusters(monmap_source, other))
 }
 

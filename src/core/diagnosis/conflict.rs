@@ -6,8 +6,9 @@
 use super::failure::{Failure, FailureKind};
 use super::monitor::{Monitor, is_check_cleared};
 use super::wording::name;
-use crate::input::observation::{Answer, Fact, Message, Observation, parse_rank_placeholder};
-use crate::status_import::cluster::QuorumClaim;
+use crate::input::observation::{Fact, Message, Observation, QuorumClaim};
+use crate::status_import::cluster::ClusterView;
+use crate::status_import::observation::{Answer, parse_rank_placeholder};
 use crate::text::{LocalizedText, Phrase};
 
 /// Two observations that cannot both be current.
@@ -259,7 +260,7 @@ pub(super) fn find_backdated_quorum<'a>(
     }
 
     let last = lines
-        .filter_map(QuorumClaim::from_observation)
+        .filter_map(Observation::quorum_claim)
         .filter(|claim| !claim.members.is_empty() && !claim.is_from_health())
         .max_by_key(|claim| claim.observation.source.line)?;
     (last.is_from_log() && last.members.len() < quorum.members.len()).then_some(last)
@@ -294,7 +295,7 @@ fn find_in_logs<'a>(
     let last_election = observations
         .iter()
         .filter(|observation| observation.period.is_some())
-        .filter_map(QuorumClaim::from_observation)
+        .filter_map(Observation::quorum_claim)
         .rfind(|claim| matches!(claim.observation.fact, Fact::Election(_)));
     let epochs = quorum.epoch.zip(last_election.as_ref().and_then(|election| election.epoch));
     if epochs.is_some_and(|(status_epoch, logged_epoch)| status_epoch > logged_epoch) {

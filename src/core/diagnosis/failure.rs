@@ -5,9 +5,9 @@
 
 use super::monitor::{FATAL_MESSAGES, Monitor, is_check_cleared};
 use crate::input::instant::Instant;
-use crate::input::observation::{Fact, Message, Observation};
+use crate::input::observation::{Fact, Message, Observation, QuorumClaim};
 use crate::mon::State;
-use crate::status_import::cluster::QuorumClaim;
+use crate::status_import::cluster::ClusterView;
 
 /// A line that is older than this at the end of the logs is no longer considered current.
 pub(super) const MAX_AGE_US: i64 = 3_600_000_000;
@@ -73,7 +73,7 @@ pub(super) fn find<'a>(
     observations: &'a [Observation],
     logs_end: Option<Instant>,
 ) -> Vec<Failure<'a>> {
-    let claims = observations.iter().filter_map(QuorumClaim::from_observation).collect();
+    let claims = observations.iter().filter_map(Observation::quorum_claim).collect();
     let log = monitor.without_status();
     let stuck_evidence = log.stuck_state().map(|(evidence, _)| evidence);
     let history = History { monitor, log, stuck_evidence, claims, observations, logs_end };

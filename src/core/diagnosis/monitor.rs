@@ -3,8 +3,10 @@
 use super::failure::Failure;
 use crate::input::detail::Detail;
 use crate::input::instant::Instant;
-use crate::input::observation::{Answer, Fact, Message, Observation};
+use crate::input::observation::{Fact, Message, Observation};
 use crate::mon::State;
+use crate::status_import::cluster::ClusterView;
+use crate::status_import::observation::Answer;
 
 const SECOND_US: i64 = 1_000_000;
 /// How long a monitor must be probing or electing to be considered stuck. A healthy monitor needs a few seconds at

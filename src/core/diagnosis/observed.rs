@@ -5,9 +5,9 @@ use super::finding::{Finding, FindingWriter};
 use super::monitor::Monitor;
 use super::wording::name;
 use super::{Cause, Confidence, MonitorStatus};
-use crate::input::observation::{Evidence, Fact, Observation};
+use crate::input::observation::{Evidence, Fact, Observation, QuorumClaim};
 use crate::mon::State;
-use crate::status_import::cluster::QuorumClaim;
+use crate::status_import::cluster::ClusterView;
 use crate::text::{LocalizedText, Phrase};
 
 /// If a monitor's log ends more than this long before the other logs, its last logged state is considered outdated.

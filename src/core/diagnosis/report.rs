@@ -17,10 +17,10 @@ use crate::input::Reading;
 use crate::input::detail::HealthTopic;
 use crate::input::gaps::GapKind;
 use crate::input::logs::Run;
-use crate::input::observation::{Evidence, Fact, Observation};
+use crate::input::observation::{Evidence, Fact, Observation, QuorumClaim};
 use crate::scenario::{Scenario, is_placeholder_name};
 use crate::shell::{Install, Method};
-use crate::status_import::cluster::{QuorumClaim, is_monmap_outdated};
+use crate::status_import::cluster::{ClusterView, is_monmap_outdated};
 use crate::text::{Lang, LocalizedText, Phrase};
 
 #[derive(Clone, Debug, Default)]

@@ -5,8 +5,7 @@ use super::cluster::Cluster;
 use super::rules::RuleMatch;
 use super::wording::{join_names, name, names};
 use crate::diagnosis::Cause;
-use crate::input::observation::Fact;
-use crate::status_import::cluster::QuorumClaim;
+use crate::input::observation::{Fact, QuorumClaim};
 use crate::text::{LocalizedText, Phrase};
 
 /// How many monitor failures the current quorum can survive.

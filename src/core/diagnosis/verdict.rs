@@ -8,9 +8,9 @@ use super::gaps;
 use super::quorum::QuorumState;
 use super::tolerance::Tolerance;
 use super::wording::{format_duration, join_names, name, names};
-use crate::input::observation::Observation;
+use crate::input::observation::{Observation, QuorumClaim};
 use crate::mon::State;
-use crate::status_import::cluster::QuorumClaim;
+use crate::status_import::cluster::ClusterView;
 use crate::text::{LocalizedText, Phrase};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -1,6 +1,6 @@
 //! Formats names, lists and durations for findings.
 
-use crate::input::observation::parse_rank_placeholder;
+use crate::status_import::observation::parse_rank_placeholder;
 use crate::text::{LocalizedText, Phrase};
 
 /// Formats a monitor's name as `mon.a`, `rank 0`, or `the monitor` if the input does not name it.

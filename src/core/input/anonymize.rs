@@ -6,10 +6,12 @@
 use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
 
-use super::observation::{Evidence, Fact, Message, Observation, is_ceph_placeholder, parse_rank_placeholder};
+use super::observation::{Evidence, Fact, Message, Observation};
 use super::reader::Reading;
 use crate::scenario::placeholder_name;
 use crate::scenario::syntax::{DocError, Position};
+use crate::status_import::cluster::ClusterView;
+use crate::status_import::observation::{is_ceph_placeholder, parse_rank_placeholder};
 
 /// The networks that RFC 5737 reserves for documentation.
 const EXAMPLE_NETWORKS: [[u8; 3]; 3] = [[192, 0, 2], [198, 51, 100], [203, 0, 113]];

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::observation::{Evidence, Fact, Message, Observation};
 use crate::scenario::is_uuid;
+use crate::status_import::cluster::ClusterView;
 
 /// Maximum number of (monitor, fsid) pairs to compare. This bounds the work on corrupt input that names many monitors.
 const MAX_CLAIMS: usize = 256;

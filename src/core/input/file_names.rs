@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::logs::parse::mentions;
 use super::observation::{Fact, Observation};
 use crate::scenario::links::hosting::EMBED_FOLDER;
+use crate::status_import::cluster::ClusterView;
 use crate::text::{Lang, Phrase};
 
 const SEPARATORS: [char; 3] = ['.', '-', '_'];

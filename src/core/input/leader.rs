@@ -1,8 +1,9 @@
 //! Finds the leader of a quorum in the logs, because `ceph status` often does not name it.
 
+use super::observation::QuorumClaim;
 use crate::input::observation::{Election, Fact, Message, Observation};
 use crate::mon::State;
-use crate::status_import::cluster::{QuorumClaim, known_to_differ};
+use crate::status_import::cluster::{ClusterView, known_to_differ};
 
 /// Returns the leader of the quorum in `status`, if the logs end with that quorum and show who leads it.
 pub(crate) fn logged_leader<'a>(status: &QuorumClaim<'_>, observations: &'a [Observation]) -> Option<&'a str> {
@@ -10,7 +11,7 @@ pub(crate) fn logged_leader<'a>(status: &QuorumClaim<'_>, observations: &'a [Obs
     let (evidence, leader) =
         log_lines().filter_map(|line| Some((line, leader_in(line)?))).max_by_key(|(line, _)| line.at())?;
 
-    let quorums = log_lines().filter_map(QuorumClaim::from_observation).filter(|claim| !claim.members.is_empty());
+    let quorums = log_lines().filter_map(Observation::quorum_claim).filter(|claim| !claim.members.is_empty());
     let last_quorum = quorums.max_by_key(|claim| claim.observation.at());
     if let Some(quorum) = &last_quorum
         && (!quorum.has_same_members(status) || known_to_differ(&quorum.epoch, &status.epoch))

@@ -16,7 +16,6 @@ mod collector;
 mod decode;
 pub(crate) mod detail;
 mod document;
-pub(crate) mod excerpt;
 pub mod exported_page;
 mod file_names;
 pub(crate) mod gaps;

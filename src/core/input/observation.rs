@@ -1,13 +1,19 @@
 //! Observations: the facts in the input, each with its reporter, time, file and line.
 
+use std::collections::BTreeMap;
+
 use super::detail::{CrashKind, Detail, SlowOps};
-use super::excerpt::Excerpt;
 use super::gaps::Gap;
 use super::instant::Instant;
 use super::logs::Kind;
 use super::timeline::ClusterChange;
 use crate::mon::State;
 use crate::shell::Install;
+use crate::status_import::cluster::{self, ClusterView};
+use crate::status_import::observation::{self as status, Answer, Monmap, Quorum, Source};
+
+pub(crate) type QuorumClaim<'a> = cluster::QuorumClaim<'a, Observation>;
+pub(crate) type StatusClaims<'a> = cluster::StatusClaims<'a, Observation>;
 
 /// The facts extracted from all input files, on which a diagnosis is based.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -43,6 +49,21 @@ impl Evidence {
     pub fn has_log_messages(&self) -> bool {
         self.observations.iter().any(|observation| matches!(observation.fact, Fact::Message(..) | Fact::State(_)))
     }
+
+    /// Returns the text to quote for `source`.
+    pub(crate) fn quoted_text<'a>(&self, source: &'a Source) -> &'a str {
+        let text = source.text.quotation();
+        if self.is_anonymized || text.is_empty() { source.summary.trim() } else { text }
+    }
+
+    /// Replaces the text of each excerpt with a number.
+    pub(super) fn remove_excerpts(&mut self) {
+        let mut numbers = BTreeMap::new();
+        let sources = self.observations.iter_mut().map(|observation| &mut observation.source);
+        for source in sources.chain(self.gaps.iter_mut().map(|gap| &mut gap.source)) {
+            source.text.anonymize(&mut numbers);
+        }
+    }
 }
 
 /// A fact found in the input, with the monitors that it concerns and where and when it was reported.
@@ -62,17 +83,6 @@ pub(crate) struct Observation {
     /// The number of times that the fact occurs.
     pub(crate) count: u32,
     pub(crate) detail: Option<Box<Detail>>,
-}
-
-/// The input line from which an observation was extracted.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Source {
-    pub(crate) file: usize,
-    /// The 1-based line number, or 0 for the whole file.
-    pub(crate) line: u64,
-    pub(crate) text: Excerpt,
-    /// A fixed description that replaces `text` where names and addresses must not be published.
-    pub(crate) summary: &'static str,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -95,7 +105,7 @@ impl Period {
     }
 }
 
-/// The content of an observation.
+/// The content of an observation: a [`status::Fact`], or one that only the diagnosis reads.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Fact {
     /// A complete monmap. A truncated one is never recorded.
@@ -146,72 +156,6 @@ pub(crate) enum StepResult {
     Journal,
     DiskSpace,
     CleanPlacementGroups,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Monmap {
-    pub(crate) epoch: Option<u64>,
-    pub(crate) fsid: Option<String>,
-    pub(crate) members: Vec<Member>,
-    /// Whether the leader is known to be the quorum's lowest rank, as with the `classic` election strategy.
-    pub(crate) is_classic: bool,
-    pub(crate) min_release: Option<u8>,
-    /// The monitors that cannot lead: disallowed leaders, the tiebreaker, and those that stretch mode has marked down.
-    /// `None` if the output does not show them.
-    pub(crate) ineligible_leaders: Option<Vec<String>>,
-}
-
-impl Monmap {
-    pub(crate) fn member(&self, name: &str) -> Option<&Member> {
-        self.members.iter().find(|member| member.name == name)
-    }
-
-    /// Whether every member's rank is known.
-    pub(crate) fn is_in_rank_order(&self) -> bool {
-        self.members.iter().all(|member| member.has_known_rank)
-    }
-
-    pub(crate) fn has_same_members(&self, other: &Self) -> bool {
-        self.members.len() == other.members.len()
-            && self.members.iter().all(|member| other.member(&member.name).is_some())
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Member {
-    pub(crate) name: String,
-    /// The address, as `IP:PORT`.
-    pub(crate) address: Option<String>,
-    /// Whether the member's position in the monmap is known to be its rank.
-    pub(crate) has_known_rank: bool,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Quorum {
-    pub(crate) leader: Option<String>,
-    /// The number of monitors in the monmap.
-    pub(crate) size: Option<usize>,
-    pub(crate) epoch: Option<u64>,
-    pub(crate) age_secs: Option<u64>,
-    pub(crate) monmap: Option<Monmap>,
-    /// Whether the source is a health check, which can lag behind the last election.
-    pub(crate) is_from_health: bool,
-    /// Whether the health check is an entry of the cluster log, even one whose time is unknown.
-    pub(crate) is_log_entry: bool,
-    /// Whether the source is the first line of the text that `ceph health` prints.
-    pub(crate) starts_health_output: bool,
-    /// Whether the source is one monitor's admin socket, which answers even when clients time out.
-    pub(crate) is_from_socket: bool,
-}
-
-/// A monitor's response to `mon_status`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Answer {
-    pub(crate) state: State,
-    pub(crate) epoch: Option<u64>,
-    /// The monitors that this monitor has reached while probing, including itself.
-    pub(crate) reached_mons: Vec<String>,
-    pub(crate) monmap: Monmap,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -327,16 +271,6 @@ impl Observation {
         self.period.map(|period| period.last)
     }
 
-    /// Whether this is status output, rather than a log line, that shows a quorum or the state of a monitor.
-    pub(crate) fn is_status(&self) -> bool {
-        self.period.is_none() && matches!(self.fact, Fact::Quorum(_) | Fact::Answer(_))
-    }
-
-    /// Whether this is status output that is current when it is printed. Health checks can lag behind an election.
-    pub(crate) fn is_snapshot(&self) -> bool {
-        self.is_status() && !self.is_health_output()
-    }
-
     pub(crate) fn is_about(&self, monitor: &str) -> bool {
         self.monitors.iter().any(|name| name == monitor)
     }
@@ -347,11 +281,6 @@ impl Observation {
 
     pub(crate) fn clears_check(&self, code: &str) -> bool {
         self.is_message(Message::Cleared) && self.value().is_none_or(|value| value == code)
-    }
-
-    /// Whether this quorum comes from a health check that has no timestamp, as in the output of `ceph health`.
-    pub(crate) const fn is_health_output(&self) -> bool {
-        self.period.is_none() && matches!(self.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
     }
 
     /// Whether this is the line of status output that gives the overall health, such as `HEALTH_WARN`.
@@ -398,18 +327,12 @@ impl Observation {
         }
     }
 
-    /// Whether this observation is known to be later than `other`. Files without timestamps are unordered.
-    pub(crate) fn is_after(&self, other: &Self) -> bool {
-        match (self.at(), other.at()) {
-            (Some(time), Some(other_time)) if time != other_time => time > other_time,
-            _ => self.source.file == other.source.file && self.source.line > other.source.line,
+    /// Returns the quorum that status output reports, or that a logged election has formed.
+    pub(crate) fn quorum_claim(&self) -> Option<QuorumClaim<'_>> {
+        if let Fact::Election(Election { leader: Some(leader), epoch, .. }) = &self.fact {
+            return Some(QuorumClaim { leader: Some(leader), epoch: *epoch, ..QuorumClaim::without_details(self) });
         }
-    }
-
-    /// Whether this log line takes precedence over `status`, because it is no older than the log below that status.
-    pub(crate) fn updates(&self, status: &Self) -> bool {
-        let Some(watch_start) = status.watch_start else { return false };
-        self.at().is_some_and(|at| at >= watch_start)
+        QuorumClaim::from_observation(self)
     }
 
     /// Replaces every monitor name, wherever it is stored.
@@ -440,8 +363,55 @@ impl Observation {
             }
         }
     }
+}
 
-    pub(crate) fn monmap(&self) -> Option<&Monmap> {
+impl From<status::Observation> for Observation {
+    fn from(status::Observation { fact, monitors, reporter, source }: status::Observation) -> Self {
+        let detail = (fact == status::Fact::ContainerNotStarted).then(|| Box::new(Detail::ContainerNotStarted));
+        let fact = match fact {
+            status::Fact::Monmap(monmap) => Fact::Monmap(monmap),
+            status::Fact::Quorum(quorum) => Fact::Quorum(quorum),
+            status::Fact::UndatedVictory => Fact::UndatedVictory,
+            status::Fact::Answer(answer) => Fact::Answer(answer),
+            status::Fact::Listed => Fact::Listed,
+            status::Fact::Process { is_running } => Fact::Process { is_running },
+            status::Fact::ContainerNotStarted => Fact::Process { is_running: false },
+            status::Fact::NotReady { is_pod } => Fact::NotReady { is_pod },
+            status::Fact::OutOfMemory => Fact::Message(Message::OutOfMemory, None),
+            status::Fact::RestartLoop => Fact::Message(Message::RestartLoop, None),
+            status::Fact::TooFewRunning => Fact::Message(Message::Unrecognized, None),
+            status::Fact::ClockSkew(seconds) => Fact::Message(Message::ClockSkew, seconds),
+            status::Fact::Ping { is_alive, is_firsthand } => Fact::Ping { is_alive, is_firsthand },
+            status::Fact::StretchMode => Fact::StretchMode,
+            status::Fact::Rank(rank) => Fact::Rank(rank),
+            status::Fact::Release(release) => Fact::Release(release),
+        };
+        Self { reporter, detail, ..Self::new(fact, monitors, source) }
+    }
+}
+
+impl ClusterView for Observation {
+    fn monitors(&self) -> &[String] {
+        &self.monitors
+    }
+
+    fn source(&self) -> &Source {
+        &self.source
+    }
+
+    fn quorum(&self) -> Option<&Quorum> {
+        if let Fact::Quorum(quorum) = &self.fact { Some(quorum) } else { None }
+    }
+
+    fn answer(&self) -> Option<&Answer> {
+        if let Fact::Answer(answer) = &self.fact { Some(answer) } else { None }
+    }
+
+    fn rank(&self) -> Option<u8> {
+        if let Fact::Rank(rank) = self.fact { Some(rank) } else { None }
+    }
+
+    fn monmap(&self) -> Option<&Monmap> {
         match &self.fact {
             Fact::Monmap(monmap) | Fact::Answer(Answer { monmap, .. }) => Some(monmap),
             Fact::Quorum(quorum) => quorum.monmap.as_ref(),
@@ -449,27 +419,35 @@ impl Observation {
         }
     }
 
-    pub(crate) fn monmap_mut(&mut self) -> Option<&mut Monmap> {
+    fn monmap_mut(&mut self) -> Option<&mut Monmap> {
         match &mut self.fact {
             Fact::Monmap(monmap) | Fact::Answer(Answer { monmap, .. }) => Some(monmap),
             Fact::Quorum(quorum) => quorum.monmap.as_mut(),
             _ => None,
         }
     }
-}
 
-/// Returns a placeholder name, such as `rank 2`, for a monitor that is known only by rank. The space prevents a
-/// collision with a real name.
-pub(crate) fn rank_placeholder(rank: impl std::fmt::Display) -> String {
-    format!("rank {rank}")
-}
+    fn has_timestamp(&self) -> bool {
+        self.period.is_some()
+    }
 
-/// Parses the rank from a name made by [`rank_placeholder`].
-pub(crate) fn parse_rank_placeholder(name: &str) -> Option<usize> {
-    name.strip_prefix("rank ")?.parse().ok()
-}
+    fn is_after(&self, other: &Self) -> bool {
+        match (self.at(), other.at()) {
+            (Some(time), Some(other_time)) if time != other_time => time > other_time,
+            _ => self.source.is_below(&other.source),
+        }
+    }
 
-/// Whether this is a name such as `noname-a`, which Ceph gives to an address in `mon_host`.
-pub(crate) fn is_ceph_placeholder(name: &str) -> bool {
-    name.strip_prefix("noname-").is_some_and(|suffix| suffix.trim_end_matches("-legacy").len() <= 2)
+    fn updates(&self, status: &Self) -> bool {
+        let Some(watch_start) = status.watch_start else { return false };
+        self.at().is_some_and(|at| at >= watch_start)
+    }
+
+    fn clears_mon_down(&self) -> bool {
+        self.clears_check("MON_DOWN")
+    }
+
+    fn is_health_ok(&self) -> bool {
+        self.has_health("HEALTH_OK")
+    }
 }

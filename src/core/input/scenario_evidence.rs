@@ -1,11 +1,12 @@
 //! Rebuilds observations from an imported scenario, whose original output is no longer available.
 
 use crate::input::gaps::{Gap, GapKind};
-use crate::input::observation::{Answer, Evidence, Fact, Member, Monmap, Observation, Quorum, Source};
+use crate::input::observation::{Evidence, Fact, Observation};
 use crate::mon::{MonId, Strategy};
 use crate::scenario::{Origin, ReportedLeader, Scenario};
 use crate::sim::{MonSpec, default_addr};
-use crate::status_import::facts::{new_member, new_observation};
+use crate::status_import::facts::new_member;
+use crate::status_import::observation::{Answer, Member, Monmap, Quorum, Source};
 
 /// The commands whose output always has the whole monmap.
 const MONMAP_COMMANDS: [&str; 4] =
@@ -49,6 +50,10 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
         observation.source = Source { summary: command, ..Source::default() };
     }
     observations
+}
+
+fn new_observation(fact: Fact, monitors: Vec<String>) -> Observation {
+    Observation::new(fact, monitors, Source::default())
 }
 
 /// An imported scenario, with the fields of its `Origin::Ceph`.

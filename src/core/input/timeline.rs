@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use super::excerpt::excerpt;
 use super::logs::{Kind, Reason, Run};
-use super::observation::{Election, Fact, Observation, Period, Source, rank_placeholder};
+use super::observation::{Election, Fact, Observation, Period};
+use crate::status_import::excerpt::excerpt;
+use crate::status_import::observation::{Source, rank_placeholder};
 
 /// Maximum number of elections to convert. Only the most recent ones affect the cluster's current state.
 const MAX_ELECTIONS: usize = 200;

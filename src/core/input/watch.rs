@@ -7,7 +7,9 @@ use std::ops::RangeInclusive;
 
 use super::instant::Instant;
 use super::logs::Run;
-use super::observation::{Fact, Monmap, Observation};
+use super::observation::{Fact, Observation};
+use crate::status_import::cluster::ClusterView;
+use crate::status_import::observation::Monmap;
 
 /// Limits the memory and time that damaged input can use.
 const MAX_WATCHES: usize = 100;

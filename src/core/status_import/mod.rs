@@ -5,10 +5,12 @@
 
 pub(crate) mod cluster;
 mod commands;
+pub(crate) mod excerpt;
 pub(super) mod facts;
 mod gather;
 pub(crate) mod listing;
 mod objects;
+pub(crate) mod observation;
 mod outputs;
 pub(super) mod refusal;
 mod remainder;
@@ -21,8 +23,8 @@ pub(super) use listing::{Listing, plain_addr as plain_address};
 pub(crate) use outputs::Outputs;
 pub(super) use remainder::{LineUse, Remainder, is_part_of_status};
 
-use crate::input::observation::Monmap;
 use crate::scenario::syntax::Value;
+use crate::status_import::observation::Monmap;
 
 /// Returns the first JSON object or list in a text. Nothing is pruned, so the caller must limit the size of the text.
 pub(super) fn first_json_value(text: &str) -> Option<Value> {

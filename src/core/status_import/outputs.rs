@@ -2,17 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::cluster::{derive_scenario, rank_members};
+use super::cluster::{ClusterView, derive_scenario, rank_members};
 use super::commands::{ParseResult, ParsedOutput};
+use super::excerpt::{Excerpt, excerpt};
 use super::gather;
 use super::listing::Listing;
 use super::refusal::with_next_step;
 use super::remainder::{OutputSpan, OutputUse, Remainder};
-use crate::input::excerpt::{Excerpt, excerpt};
-use crate::input::observation::{Fact, Observation, Source};
 use crate::mon::Release;
 use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Node, Position, Value};
+use crate::status_import::observation::{Fact, Observation, Source};
 use crate::text::Phrase;
 
 /// Strings that identify the health checks of stretch mode.

@@ -5,11 +5,10 @@ use super::cluster::natural_sort_key;
 use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
 use super::listing::{Listing, Member, is_printed_addr, plain_addr};
-use crate::input::detail::Detail;
-use crate::input::observation::{Fact, Monmap, Observation, Quorum, Source};
 use crate::mon::{Edition, Rank, RankSet};
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{addr_key, limits};
+use crate::status_import::observation::{Fact, Monmap, Observation, Quorum, Source};
 use crate::text::{LocalizedText, Phrase};
 
 /// A partial description of a cluster, filled in by the parser of a command such as `ceph status`.
@@ -84,16 +83,13 @@ impl ListedMon {
     pub(super) fn to_observation(&self) -> Observation {
         let fact = match self.process {
             Some(ProcessState::Running) => Fact::Process { is_running: true },
-            Some(ProcessState::Stopped | ProcessState::NotStarted) => Fact::Process { is_running: false },
+            Some(ProcessState::Stopped) => Fact::Process { is_running: false },
+            Some(ProcessState::NotStarted) => Fact::ContainerNotStarted,
             Some(ProcessState::PodNotReady) => Fact::NotReady { is_pod: true },
             Some(ProcessState::Unconfirmed) => Fact::NotReady { is_pod: false },
             None => Fact::Listed,
         };
-        let mut observation = Observation::new(fact, vec![self.name.clone()], self.row.clone());
-        if self.process == Some(ProcessState::NotStarted) {
-            observation.detail = Some(Box::new(Detail::ContainerNotStarted));
-        }
-        observation
+        Observation::new(fact, vec![self.name.clone()], self.row.clone())
     }
 
     fn rank_observation(&self) -> Option<Observation> {

@@ -2,9 +2,9 @@
 
 use super::{SECOND_US, VerdictInputs, is_outage_since};
 use crate::diagnosis::monitor::{Monitor, is_check_cleared, latest};
-use crate::input::observation::{Fact, Message, Observation};
+use crate::input::observation::{Fact, Message, Observation, QuorumClaim};
 use crate::mon::State;
-use crate::status_import::cluster::{MAX_HEALTH_LAG_SECS, QuorumClaim, is_monmap_outdated};
+use crate::status_import::cluster::{ClusterView, MAX_HEALTH_LAG_SECS, is_monmap_outdated};
 
 const MAX_HEALTH_LAG_US: i64 = MAX_HEALTH_LAG_SECS as i64 * SECOND_US;
 
@@ -14,7 +14,7 @@ impl<'a> VerdictInputs<'a, '_> {
         let election = self
             .elections()
             .filter(|observation| !observation.monitors.is_empty())
-            .filter_map(QuorumClaim::from_observation)
+            .filter_map(Observation::quorum_claim)
             .next_back();
         let Some(health_check) = self.logged_health_claim() else { return election };
         let Some(election) = election else { return Some(health_check) };
@@ -37,7 +37,7 @@ impl<'a> VerdictInputs<'a, '_> {
         if is_check_cleared(self.observations, check, "MON_DOWN") {
             return None;
         }
-        QuorumClaim::from_observation(check)
+        check.quorum_claim()
     }
 
     /// Returns every quorum in status output, and the last one from each kind of log line.

@@ -9,10 +9,11 @@ use super::conflict::{self, Conflict};
 use super::monitor::Monitor;
 use crate::input::instant::Instant;
 use crate::input::leader::logged_leader;
-use crate::input::observation::{Fact, Message, Monmap, Observation, Period};
+use crate::input::observation::{Fact, Message, Observation, Period, QuorumClaim, StatusClaims};
 use crate::input::timeline::ClusterChange;
 use crate::mon::State;
-use crate::status_import::cluster::{QuorumClaim, StatusClaims, is_stray_solo_monmap};
+use crate::status_import::cluster::{ClusterView, is_stray_solo_monmap};
+use crate::status_import::observation::Monmap;
 
 const SECOND_US: i64 = 1_000_000;
 /// The minimum number of consecutive elections in an election storm, excluding any that an operator requested.
@@ -370,7 +371,7 @@ impl<'a> VerdictInputs<'a, '_> {
 
 /// Whether a quorum follows a client's error. An admin socket does not count, because it works without clients.
 pub(super) fn has_client_recovered(observations: &[Observation], error: &Observation) -> bool {
-    observations.iter().filter_map(QuorumClaim::from_observation).any(|claim| {
+    observations.iter().filter_map(Observation::quorum_claim).any(|claim| {
         // A log that was pasted after an error without a timestamp may be older.
         let may_be_older = error.period.is_none() && claim.is_from_log();
         !claim.is_from_socket() && !may_be_older && claim.observation.is_after(error)

@@ -1,9 +1,9 @@
 //! Finds repeated elections, in the logs or in the epochs of status output.
 
 use super::{MIN_STABLE_QUORUM_AGE_SECS, MIN_STORM_ELECTIONS, SECOND_US, VerdictInputs};
-use crate::input::observation::{Election, Fact, Observation};
+use crate::input::observation::{Election, Fact, Observation, QuorumClaim};
 use crate::mon::State;
-use crate::status_import::cluster::QuorumClaim;
+use crate::status_import::cluster::ClusterView;
 
 /// The maximum time between the starts of consecutive elections in an election storm.
 const MAX_STORM_GAP_US: i64 = 40 * SECOND_US;

@@ -1,16 +1,18 @@
 //! Detects clock skew from Ceph's own measurements. The timing of elections is never used.
 
-use super::Confidence::{Inferred, Observed, Possible};
+use super::Confidence::{self, Inferred, Observed, Possible};
 use super::FindingRole::HealthCheck;
 use super::Severity::Warning;
 use super::health::is_check_failing;
 use super::steps::{CHECK_CLOCK, CHECK_LOAD};
-use super::{Confidence, Context, Detection, Detector, Rule};
+use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::wording::{format_duration, name};
 use crate::input::logs::Kind;
-use crate::input::observation::{Message, Observation, parse_rank_placeholder};
+use crate::input::observation::{Message, Observation};
+use crate::status_import::cluster::ClusterView;
+use crate::status_import::observation::parse_rank_placeholder;
 use crate::text::{LocalizedText, Phrase};
 
 /// The maximum relative difference between two skews that are attributed to the same cause.

@@ -14,6 +14,7 @@ use crate::input::detail::{Crash, CrashKind, Detail, ErrorClass, SystemError};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::CpuInfo;
+use crate::status_import::cluster::ClusterView;
 use crate::text::{LocalizedText, Phrase};
 
 /// The minimum number of crashes or unrequested starts that make a crash loop.

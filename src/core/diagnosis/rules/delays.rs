@@ -14,6 +14,7 @@ use crate::input::detail::SlowOps;
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{InFlightOps, Restart};
+use crate::status_import::cluster::ClusterView;
 use crate::text::{LocalizedText, Phrase};
 
 /// How long after its last warning a problem is considered ongoing. Warnings about slow operations and rejected peers

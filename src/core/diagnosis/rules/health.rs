@@ -13,6 +13,7 @@ use crate::input::detail::Detail;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation, StepResult};
 use crate::shell::Command::{Compact, PlacementGroups};
+use crate::status_import::cluster::ClusterView;
 use crate::text::Phrase;
 
 /// The maximum age of a logged health check that is still considered failing. The leader logs failing checks at least

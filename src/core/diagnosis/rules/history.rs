@@ -9,6 +9,7 @@ use crate::diagnosis::wording::format_duration;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::input::timeline::ClusterChange;
+use crate::status_import::cluster::ClusterView;
 use crate::text::Phrase;
 
 /// The maximum time that the other monitors need to detect a failed monitor by timeout.

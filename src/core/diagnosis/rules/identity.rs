@@ -16,12 +16,14 @@ use crate::diagnosis::quorum::own_cluster_evidence;
 use crate::diagnosis::wording::{format_duration, name};
 use crate::input::instant::Instant;
 use crate::input::logs::Kind;
-use crate::input::observation::{Fact, Message, Monmap, Observation};
+use crate::input::observation::{Fact, Message, Observation};
 use crate::mon::State;
 use crate::shell::Command::{
     HostAddresses, JoinWithLocation, KeyChecksum, MonDump, MonStatus, QuorumEnter, QuorumKeyChecksum, RaiseJoinDrift,
     RestoreKey, SetTiebreaker, TestPorts, Version,
 };
+use crate::status_import::cluster::ClusterView;
+use crate::status_import::observation::Monmap;
 use crate::text::Phrase;
 
 /// The maximum interval between the retries of a rejected monitor. An older rejection is no longer current.

@@ -1,19 +1,21 @@
 //! Rules for monitors that are running but cannot reach each other.
 
-use super::Confidence::{Inferred, Observed, Possible};
+use super::Confidence::{self, Inferred, Observed, Possible};
 use super::steps::{
     CHECK_LOAD, DUMP_SCORES, OK_TO_STOP, QUERY_STATUS, READ_LOG, Step, StepScope, TEST_LINK, TEST_MTU, TEST_PORTS, step,
 };
-use super::{Confidence, Context, Detection, Detector, FindingRole, Rule, Severity};
+use super::{Context, Detection, Detector, FindingRole, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::Monitor;
 use crate::diagnosis::quorum::QuorumState;
 use crate::input::detail::Detail;
 use crate::input::logs::Kind;
-use crate::input::observation::{Answer, Election, Fact, Message, Observation};
+use crate::input::observation::{Election, Fact, Message, Observation};
 use crate::mon::State;
 use crate::shell::Command::{QuorumEnter, ResumeOperator, Start, Stop};
+use crate::status_import::cluster::ClusterView;
+use crate::status_import::observation::Answer;
 use crate::text::Phrase;
 
 /// The maximum time from a normal start to a monitor's first election.

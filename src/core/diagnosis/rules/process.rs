@@ -17,6 +17,7 @@ use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::mon::State;
 use crate::shell::Command::{ClusterStatus, ProcessState, Restart, ServiceStatus, TestPorts};
+use crate::status_import::cluster::ClusterView;
 use crate::text::Phrase;
 
 /// The time after which probing is no longer a routine part of a start or a failover.

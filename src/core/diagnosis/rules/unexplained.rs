@@ -8,7 +8,7 @@ use crate::diagnosis::failure::MAX_AGE_US;
 use crate::diagnosis::quorum::{MIN_STABLE_QUORUM_AGE_SECS, MIN_STORM_ELECTIONS};
 use crate::input::detail::HealthTopic;
 use crate::input::observation::{Election, Fact, Observation};
-use crate::status_import::cluster::QuorumClaim;
+use crate::status_import::cluster::ClusterView;
 
 /// Returns the unexplained lines, unless the report already has a fault or a doubtful quorum.
 pub(super) fn find<'a>(context: &Context<'a, '_>) -> Vec<&'a Observation> {
@@ -62,7 +62,7 @@ fn is_unhealthy(cluster: &Cluster<'_>, health: &Observation) -> bool {
 
 /// Returns the outputs in which one new quorum replaces another, if a single restart cannot explain them.
 fn short_quorums<'a>(cluster: &Cluster<'a>) -> Vec<&'a Observation> {
-    let mut claims: Vec<_> = cluster.observations.iter().filter_map(QuorumClaim::from_observation).collect();
+    let mut claims: Vec<_> = cluster.observations.iter().filter_map(Observation::quorum_claim).collect();
     // Epochs are better evidence, because the files of several hosts can be pasted in any order.
     let has_epochs = claims.iter().filter(|claim| claim.epoch.is_some()).count() > 1;
     let quorum_age_secs = cluster.quorum().and_then(|quorum| quorum.age_secs);

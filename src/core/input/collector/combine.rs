@@ -8,14 +8,15 @@ use crate::input::file_names::{self, KnownNames};
 use crate::input::gaps::{Gap, GapKind};
 use crate::input::leader::logged_leader;
 use crate::input::logs::{LogReader, ReadProblem, Run};
-use crate::input::observation::{Evidence, Fact, Monmap, Observation, Source, parse_rank_placeholder};
+use crate::input::observation::{Evidence, Fact, Observation, StatusClaims};
 use crate::input::reader::Reading;
 use crate::input::{clusters, timeline};
 use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Position};
 use crate::shell::Method;
 use crate::status_import::Outputs;
-use crate::status_import::cluster::{Ranking, StatusClaims, choose_monmap, rank_members};
+use crate::status_import::cluster::{ClusterView, Ranking, choose_monmap, rank_members};
+use crate::status_import::observation::{Monmap, Source, parse_rank_placeholder};
 use crate::text::{Arg, Phrase};
 
 impl Collector {

@@ -9,13 +9,14 @@ use crate::input::decode::encoding::error_in_exported_scenario;
 use crate::input::document::{self, FoundScenario};
 use crate::input::file_names::{self, FileNameHints};
 use crate::input::gaps::{Gap, GapKind};
-use crate::input::observation::{Fact, Observation, Source};
+use crate::input::observation::{Fact, Observation};
 use crate::input::scenario_text::is_lone_sentence;
 use crate::input::{detail, install, scenario_evidence};
 use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Position};
 use crate::status_import::Outputs;
 use crate::status_import::listing::hint::with_advice;
+use crate::status_import::observation::Source;
 use crate::text::{LocalizedText, Phrase};
 
 /// What has been found in the file that is ending.
@@ -115,7 +116,7 @@ impl Collector {
     /// Adds the status output or the scenario in `text` to `result`.
     fn parse_document(&mut self, text: &str, is_exported_page: bool, file: &OpenFile, result: &mut FileResult) {
         let (found_scenario, mut outputs) = document::find_or_derive_scenario(text);
-        let mut observations = outputs.observations(result.index);
+        let mut observations: Vec<_> = outputs.observations(result.index).into_iter().map(Observation::from).collect();
         mark_socket_replies(&mut observations, text);
         for mut observation in detail::observe_output(text, result.index) {
             if matches!(observation.fact, Fact::StepResult(_)) {

@@ -1,8 +1,9 @@
 //! Finds the health checks in the output of `ceph status` and `ceph health`, as text or JSON.
 
 use super::{Detail, FailedCheck};
-use crate::input::excerpt::excerpt;
-use crate::input::observation::{Fact, Message, Observation, Source};
+use crate::input::observation::{Fact, Message, Observation};
+use crate::status_import::excerpt::excerpt;
+use crate::status_import::observation::Source;
 
 /// Section headings that end the list of checks in `ceph status`.
 const SECTION_HEADINGS: [&str; 8] = ["services:", "data:", "mon:", "mgr:", "osd:", "monmap ", "osdmap ", "pgmap "];

@@ -4,9 +4,10 @@
 use std::collections::BTreeMap;
 
 use super::text_after;
-use crate::input::excerpt::excerpt;
 use crate::input::logs::parse::origin::monitor_in_heading;
-use crate::input::observation::{Fact, Message, Observation, Source, StepResult};
+use crate::input::observation::{Fact, Message, Observation, StepResult};
+use crate::status_import::excerpt::excerpt;
+use crate::status_import::observation::Source;
 
 /// The lowest disk usage reported by `df` that is treated as critical. `mon_data_avail_crit` defaults to 5% free.
 pub(in crate::input) const MIN_CRITICAL_PERCENT: u32 = 95;

@@ -12,7 +12,7 @@ mod scanner;
 pub(super) use log_spans::LogSpans;
 pub(super) use scanner::Scanner;
 
-use super::observation::Source;
+use crate::status_import::observation::Source;
 
 /// A part of the input that may hide a fault.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,9 +4,9 @@ use super::log_spans::LogSpan;
 use super::queries::{self, Query};
 use super::quote::quotable_start;
 use super::{Gap, GapKind, routine};
-use crate::input::excerpt::excerpt;
 use crate::input::logs::parse::origin::{parse_command, unit_in_title};
-use crate::input::observation::Source;
+use crate::status_import::excerpt::excerpt;
+use crate::status_import::observation::Source;
 use crate::status_import::{LineUse, is_part_of_status};
 
 /// Limits the memory for a file of unrelated text. A report names only the first gap that no finding explains.

@@ -1,15 +1,15 @@
 //! Chooses among the quorums that status output reports.
 
-use super::{is_stray_solo_monmap, known_to_differ};
-use crate::input::observation::{Election, Fact, Monmap, Observation, Quorum};
+use super::{ClusterView, is_stray_solo_monmap, known_to_differ};
+use crate::status_import::observation::{Monmap, Quorum};
 
 /// How long after an election health checks can still report the previous quorum.
 pub(crate) const MAX_HEALTH_LAG_SECS: u64 = 60;
 
 /// A quorum as reported by one command output or log line. It may be outdated.
 #[derive(Clone)]
-pub(crate) struct QuorumClaim<'a> {
-    pub(crate) observation: &'a Observation,
+pub(crate) struct QuorumClaim<'a, O> {
+    pub(crate) observation: &'a O,
     /// The quorum's members. Empty if the output only proves that a quorum exists.
     pub(crate) members: &'a [String],
     pub(crate) leader: Option<&'a str>,
@@ -18,22 +18,15 @@ pub(crate) struct QuorumClaim<'a> {
     pub(crate) age_secs: Option<u64>,
 }
 
-impl<'a> QuorumClaim<'a> {
-    pub(crate) fn from_observation(observation: &'a Observation) -> Option<Self> {
+impl<'a, O: ClusterView> QuorumClaim<'a, O> {
+    pub(crate) fn from_observation(observation: &'a O) -> Option<Self> {
+        let Quorum { leader, size, epoch, age_secs, .. } = observation.quorum()?;
         let claim = Self::without_details(observation);
-        match &observation.fact {
-            Fact::Quorum(Quorum { leader, size, epoch, age_secs, .. }) => {
-                Some(Self { leader: leader.as_deref(), size: *size, epoch: *epoch, age_secs: *age_secs, ..claim })
-            }
-            Fact::Election(Election { leader: Some(leader), epoch, .. }) => {
-                Some(Self { leader: Some(leader), epoch: *epoch, ..claim })
-            }
-            _ => None,
-        }
+        Some(Self { leader: leader.as_deref(), size: *size, epoch: *epoch, age_secs: *age_secs, ..claim })
     }
 
-    pub(crate) fn without_details(observation: &'a Observation) -> Self {
-        Self { observation, members: &observation.monitors, leader: None, size: None, epoch: None, age_secs: None }
+    pub(crate) fn without_details(observation: &'a O) -> Self {
+        Self { observation, members: observation.monitors(), leader: None, size: None, epoch: None, age_secs: None }
     }
 
     pub(crate) fn contains(&self, name: &str) -> bool {
@@ -69,8 +62,8 @@ impl<'a> QuorumClaim<'a> {
     }
 
     /// Whether a member's `mon_status` shows that it has since left this quorum.
-    pub(crate) fn is_ended_by(&self, status: &Observation) -> bool {
-        let Fact::Answer(answer) = &status.fact else { return false };
+    pub(crate) fn is_ended_by(&self, status: &O) -> bool {
+        let Some(answer) = status.answer() else { return false };
         if answer.state.in_quorum() {
             return false;
         }
@@ -84,32 +77,35 @@ impl<'a> QuorumClaim<'a> {
 
     /// Whether the quorum comes from a health message.
     pub(crate) fn is_from_health(&self) -> bool {
-        matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
+        self.observation.quorum().is_some_and(|quorum| quorum.is_from_health)
     }
 
     /// Whether the quorum comes from a health check in the cluster log. Unlike `is_from_log`, this needs no timestamp.
     fn is_logged_check(&self) -> bool {
-        matches!(self.observation.fact, Fact::Quorum(Quorum { is_log_entry: true, .. }))
+        self.observation.quorum().is_some_and(|quorum| quorum.is_log_entry)
     }
 
     pub(crate) fn is_from_socket(&self) -> bool {
-        matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_socket: true, .. }))
+        self.observation.quorum().is_some_and(|quorum| quorum.is_from_socket)
     }
 
     pub(crate) fn is_from_log(&self) -> bool {
-        self.observation.period.is_some()
+        self.observation.has_timestamp()
     }
 }
 
 /// A view of the quorums reported by status commands, excluding logs and output from other clusters.
-#[derive(Clone, Copy)]
-pub(crate) struct StatusClaims<'a> {
-    pub(crate) observations: &'a [Observation],
+#[derive(Clone)]
+pub(crate) struct StatusClaims<'a, O> {
+    pub(crate) observations: &'a [O],
     pub(crate) monmap: Option<&'a Monmap>,
 }
 
-impl<'a> StatusClaims<'a> {
-    pub(crate) fn iter(self) -> impl Iterator<Item = QuorumClaim<'a>> {
+// Deriving it would require the observations to be `Copy`.
+impl<O: Clone> Copy for StatusClaims<'_, O> {}
+
+impl<'a, O: ClusterView> StatusClaims<'a, O> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = QuorumClaim<'a, O>> {
         let is_other_cluster = move |monmap: &Monmap| {
             self.monmap.is_some_and(|chosen_monmap| known_to_differ(&monmap.fsid, &chosen_monmap.fsid))
                 || is_stray_solo_monmap(monmap, self.observations)
@@ -117,19 +113,19 @@ impl<'a> StatusClaims<'a> {
         self.observations
             .iter()
             .filter(move |observation| {
-                observation.period.is_none() && !observation.monmap().is_some_and(is_other_cluster)
+                !observation.has_timestamp() && !observation.monmap().is_some_and(is_other_cluster)
             })
             .filter_map(QuorumClaim::from_observation)
     }
 
     /// Returns the claim that best shows the current quorum. It prefers a claim that lists members, then status output
     /// to health checks, then the highest epoch, and then the last in the input.
-    pub(crate) fn newest(self) -> Option<QuorumClaim<'a>> {
-        let is_cleared_check = |claim: &QuorumClaim<'_>| claim.is_logged_check() && self.may_have_cleared(claim);
+    pub(crate) fn newest(self) -> Option<QuorumClaim<'a, O>> {
+        let is_cleared_check = |claim: &QuorumClaim<'_, O>| claim.is_logged_check() && self.may_have_cleared(claim);
         let candidates = self.iter().filter(|claim| !is_cleared_check(claim));
         let best = candidates.max_by_key(|claim| {
             let has_members = !claim.members.is_empty();
-            let source = &claim.observation.source;
+            let source = claim.observation.source();
             (has_members, !claim.is_from_health(), !claim.is_logged_check(), claim.epoch, source.file, source.line)
         })?;
 
@@ -148,12 +144,12 @@ impl<'a> StatusClaims<'a> {
     }
 
     /// Returns the claims that follow `earlier` in its file and can replace it, in order.
-    pub(super) fn later_than(self, earlier: &QuorumClaim<'a>) -> Vec<QuorumClaim<'a>> {
+    pub(super) fn later_than(self, earlier: &QuorumClaim<'a, O>) -> Vec<QuorumClaim<'a, O>> {
         let mut claims: Vec<_> = self
             .iter()
             .filter(|claim| !claim.members.is_empty() && claim.observation.is_after(earlier.observation))
             .collect();
-        claims.sort_by_cached_key(|claim| claim.observation.source.line);
+        claims.sort_by_cached_key(|claim| claim.observation.source().line);
 
         // Keep a health check only if it is more current than the last status.
         let status = claims.iter().rfind(|claim| !claim.is_from_health()).unwrap_or(earlier).clone();
@@ -162,13 +158,13 @@ impl<'a> StatusClaims<'a> {
     }
 
     /// Whether the file of `check` also says that it cleared. Without timestamps, a log may be in either order.
-    fn may_have_cleared(self, check: &QuorumClaim<'_>) -> bool {
-        let mut lines = self.observations.iter().filter(|line| line.source.file == check.observation.source.file);
-        lines.any(|line| line.period.is_none() && line.clears_check("MON_DOWN"))
+    fn may_have_cleared(self, check: &QuorumClaim<'_, O>) -> bool {
+        let mut lines = self.observations.iter().filter(|line| line.source().file == check.observation.source().file);
+        lines.any(|line| !line.has_timestamp() && line.clears_mon_down())
     }
 
     /// Whether health output replaces `status`. It must report a monitor as down, so that it gives no all-clear.
-    fn is_health_current(self, health: &QuorumClaim<'_>, status: &QuorumClaim<'_>) -> bool {
+    fn is_health_current(self, health: &QuorumClaim<'_, O>, status: &QuorumClaim<'_, O>) -> bool {
         let reports_monitor_down = health.size.is_some_and(|size| size > health.members.len());
         if !reports_monitor_down || health.is_logged_check() || !health.observation.is_after(status.observation) {
             return false;
@@ -191,16 +187,16 @@ impl<'a> StatusClaims<'a> {
 
         // Later health output replaces the check. In JSON, the overall health can follow the checks of the same output,
         // so it marks a new output only if it is `HEALTH_OK`.
-        let is_later_output = |line: &Observation| {
+        let is_later_output = |line: &O| {
             line.is_health_output()
                 && line.is_after(health.observation)
-                && (starts_health_output(line) || line.has_health("HEALTH_OK"))
+                && (starts_health_output(line) || line.is_health_ok())
         };
         !self.observations.iter().any(is_later_output)
     }
 
     /// Fills in the claim's missing leader, size and age from other outputs that report the same quorum.
-    pub(crate) fn fill_in_details(self, mut claim: QuorumClaim<'a>) -> QuorumClaim<'a> {
+    pub(crate) fn fill_in_details(self, mut claim: QuorumClaim<'a, O>) -> QuorumClaim<'a, O> {
         for other_claim in self.iter() {
             if other_claim.repeats(&claim) {
                 claim.leader = claim.leader.or(other_claim.leader);
@@ -217,6 +213,6 @@ impl<'a> StatusClaims<'a> {
     }
 }
 
-fn starts_health_output(line: &Observation) -> bool {
-    matches!(line.fact, Fact::Quorum(Quorum { starts_health_output: true, .. }))
+fn starts_health_output(line: &impl ClusterView) -> bool {
+    line.quorum().is_some_and(|quorum| quorum.starts_health_output)
 }

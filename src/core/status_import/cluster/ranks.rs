@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::{StatusClaims, choose_monmap, known_to_differ};
-use crate::input::observation::{Fact, Member, Monmap, Observation};
+use super::{ClusterView, StatusClaims, choose_monmap, known_to_differ};
 use crate::scenario::addr_key;
+use crate::status_import::observation::{Member, Monmap};
 
 /// A named member of the monmap, with its rank.
 #[derive(Debug)]
@@ -26,16 +26,19 @@ pub(crate) struct Ranking {
 
 /// Ranks the members of the cluster that status output describes, and records the result in its monmaps. Returns `None`
 /// if the input has no such output.
-pub(crate) fn rank_members(observations: &mut [Observation], logged_ranks: &BTreeMap<String, u8>) -> Option<Ranking> {
-    if !observations.iter().any(Observation::is_status) {
+pub(crate) fn rank_members<O: ClusterView>(
+    observations: &mut [O],
+    logged_ranks: &BTreeMap<String, u8>,
+) -> Option<Ranking> {
+    if !observations.iter().any(O::is_status) {
         return None;
     }
 
     let membership = Membership::new(observations)?;
     let mut reported_ranks = logged_ranks.clone();
     for observation in observations.iter() {
-        if let (Fact::Rank(rank), [name]) = (&observation.fact, &observation.monitors[..]) {
-            reported_ranks.insert(name.clone(), *rank);
+        if let (Some(rank), [name]) = (observation.rank(), observation.monitors()) {
+            reported_ranks.insert(name.clone(), rank);
         }
     }
 
@@ -46,7 +49,7 @@ pub(crate) fn rank_members(observations: &mut [Observation], logged_ranks: &BTre
     }
 
     let monmap = membership.monmap;
-    for other in observations.iter_mut().filter_map(Observation::monmap_mut) {
+    for other in observations.iter_mut().filter_map(O::monmap_mut) {
         let is_same_monmap = other.has_same_members(&monmap)
             && !known_to_differ(&other.fsid, &monmap.fsid)
             && !known_to_differ(&other.epoch, &monmap.epoch);
@@ -86,7 +89,7 @@ struct Membership {
 }
 
 impl Membership {
-    fn new(observations: &[Observation]) -> Option<Self> {
+    fn new<O: ClusterView>(observations: &[O]) -> Option<Self> {
         let chosen_monmap = choose_monmap(observations);
         let claim = StatusClaims { observations, monmap: chosen_monmap }.newest();
 
@@ -100,7 +103,7 @@ impl Membership {
 
         // Tables, such as those of the dashboard, can be in any order.
         let mut quorum = match claim {
-            Some(claim) if claim.is_from_health() || claim.observation.source.summary == "ceph status" => {
+            Some(claim) if claim.is_from_health() || claim.observation.source().summary == "ceph status" => {
                 claim.members.to_vec()
             }
             _ => Vec::new(),

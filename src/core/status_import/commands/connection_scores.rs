@@ -2,8 +2,8 @@
 
 use super::super::facts::new_observation;
 use super::{ParseResult, ParsedOutput, integer_field};
-use crate::input::observation::{Fact, Observation, rank_placeholder};
 use crate::scenario::syntax::{Node, Value};
+use crate::status_import::observation::{Fact, Observation, rank_placeholder};
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let own_rank = integer_field(node, "rank");

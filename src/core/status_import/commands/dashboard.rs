@@ -3,8 +3,8 @@
 
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult};
-use crate::input::observation::Source;
 use crate::status_import::listing::is_printed_addr;
+use crate::status_import::observation::Source;
 
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 400;

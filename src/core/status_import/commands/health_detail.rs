@@ -4,8 +4,8 @@ use super::super::facts::new_observation;
 use super::super::refusal::with_next_step;
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, ParsedOutput, text_field};
-use crate::input::observation::{Fact, Quorum};
 use crate::scenario::syntax::{DocError, Node};
+use crate::status_import::observation::{Fact, Quorum};
 use crate::text::Phrase;
 
 /// Parses the `MON_DOWN` check. The cursor is on an `is down` line, and the summary is above it or on the same line:

@@ -4,8 +4,8 @@ use std::net::Ipv4Addr;
 
 use super::super::summary::{ListedMon, ProcessState, Summary};
 use super::{LineCursor, ParseResult, ParsedOutput, item_row, quote_field, text_field};
-use crate::input::observation::{Fact, Message, Observation};
 use crate::scenario::syntax::Node;
+use crate::status_import::observation::{Fact, Observation};
 
 const COMMAND: &str = "kubectl get";
 /// The statuses of a pod whose containers have run, or may have. The reasons for not starting one are open-ended.
@@ -175,7 +175,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
             };
             mon.pod = Some(item_name.to_owned());
             if let Some(fault) = container_fault(&status) {
-                faults.push(Observation::new(Fact::Message(fault, None), vec![name.to_owned()], mon.row.clone()));
+                faults.push(Observation::new(fault, vec![name.to_owned()], mon.row.clone()));
             }
             rows.push(mon.with_addr(&text_field(&status, "podIP").unwrap_or_default()));
         }
@@ -243,12 +243,12 @@ fn unready_field(status: &Node<'_>) -> Option<String> {
     Some(format!("\"type\": \"Ready\", {}", quote_field(&ready, "status")?))
 }
 
-fn container_fault(status: &Node<'_>) -> Option<Message> {
+fn container_fault(status: &Node<'_>) -> Option<Fact> {
     let container = mon_container(status)?;
     if state_reason(&container, "lastState", "terminated").as_deref() == Some("OOMKilled") {
-        Some(Message::OutOfMemory)
+        Some(Fact::OutOfMemory)
     } else if state_reason(&container, "state", "waiting").as_deref() == Some("CrashLoopBackOff") {
-        Some(Message::RestartLoop)
+        Some(Fact::RestartLoop)
     } else {
         None
     }

@@ -3,7 +3,7 @@
 use super::super::facts::new_observation;
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, ParsedOutput};
-use crate::input::observation::Fact;
+use crate::status_import::observation::Fact;
 use crate::text::Phrase;
 
 #[derive(Clone, Copy)]

@@ -19,12 +19,12 @@ mod rook;
 mod status;
 mod time_sync_status;
 
+use super::excerpt::excerpt;
 use super::listing::{self, Listing};
 use super::summary::ListedMon;
-use crate::input::excerpt::excerpt;
-use crate::input::observation::{Observation, Source};
 use crate::scenario::syntax::json::print;
 use crate::scenario::syntax::{DocError, Node, Position};
+use crate::status_import::observation::{Observation, Source};
 use crate::text::Phrase;
 
 /// The parsed output of one command.

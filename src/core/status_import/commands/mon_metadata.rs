@@ -3,9 +3,9 @@
 use super::super::facts::new_observation;
 use super::super::summary::{ListedMon, Summary};
 use super::{ParseResult, ParsedOutput, text_field};
-use crate::input::observation::Fact;
 use crate::mon::Release;
 use crate::scenario::syntax::Node;
+use crate::status_import::observation::Fact;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     // Reject `ceph osd metadata`, which has similar fields.

@@ -2,9 +2,9 @@
 
 use super::super::facts::new_observation;
 use super::{ParseResult, ParsedOutput, integer_field, parse_monmap, text_field};
-use crate::input::observation::{Answer, Fact, Monmap};
 use crate::mon::State;
 use crate::scenario::syntax::Node;
+use crate::status_import::observation::{Answer, Fact, Monmap};
 
 /// A monitor's description of itself. A value that the output lacks is empty or `None`.
 struct View {

@@ -5,8 +5,8 @@ use super::super::facts::new_observation;
 use super::super::refusal::with_next_step;
 use super::super::summary::{ListedMon, ProcessState, Summary};
 use super::{LineCursor, ParseResult, integer_field, item_row, quote_field, text_field};
-use crate::input::observation::{Fact, Message};
 use crate::scenario::syntax::{DocError, Node};
+use crate::status_import::observation::Fact;
 use crate::text::Phrase;
 
 const PS_COMMAND: &str = "ceph orch ps";
@@ -91,7 +91,7 @@ fn summarize_service(mons: Vec<ListedMon>, running_count: Option<u64>) -> Option
     let is_degraded = running_count.is_some_and(|count| count < mons.len() as u64);
     let mut result = summarize(LS_COMMAND, mons)?;
     if is_degraded && let Ok(output) = &mut result {
-        output.observations.push(new_observation(Fact::Message(Message::Unrecognized, None), Vec::new()));
+        output.observations.push(new_observation(Fact::TooFewRunning, Vec::new()));
     }
     Some(result)
 }

@@ -2,9 +2,9 @@
 
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, integer_field, text_field};
-use crate::input::observation::Source;
 use crate::scenario::syntax::Node;
 use crate::status_import::listing::is_printed_addr;
+use crate::status_import::observation::Source;
 
 const COMMAND: &str = "pvesh get ceph/mon";
 

@@ -2,8 +2,8 @@
 
 use super::super::facts::new_observation;
 use super::{ParseResult, ParsedOutput, text_field};
-use crate::input::observation::{Fact, Message, Quorum};
 use crate::scenario::syntax::Node;
+use crate::status_import::observation::{Fact, Quorum};
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut observations = Vec::new();
@@ -12,7 +12,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         let monitor = Node::root(&field.value);
         members.push(field.name.clone());
         if text_field(&monitor, "health").is_some_and(|health| health != "HEALTH_OK") {
-            let fact = Fact::Message(Message::ClockSkew, read_skew_secs(&monitor));
+            let fact = Fact::ClockSkew(read_skew_secs(&monitor));
             observations.push(new_observation(fact, vec![field.name.clone()]));
         }
     }

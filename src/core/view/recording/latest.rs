@@ -2,9 +2,10 @@
 
 use super::{Monitor, Origin, Period, QuorumStatus, Recording, Status};
 use crate::diagnosis::{Cause, Report};
-use crate::input::observation::{Evidence, parse_rank_placeholder};
+use crate::input::observation::Evidence;
 use crate::mon::Time;
 use crate::mon::rank::MONITORS_MAX;
+use crate::status_import::observation::parse_rank_placeholder;
 use crate::text::Lang;
 use crate::view::EvidenceLevel;
 

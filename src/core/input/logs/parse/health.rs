@@ -7,7 +7,8 @@ use super::values::{
     plain_message, with_value,
 };
 use crate::input::detail::FailedCheck;
-use crate::input::observation::{Fact, Message, Quorum, rank_placeholder};
+use crate::input::observation::{Fact, Message};
+use crate::status_import::observation::{Quorum, rank_placeholder};
 
 /// The percentage of free space below which a monitor does not start (`mon_data_avail_crit`).
 const CRITICAL_FREE_PERCENT: u32 = 5;

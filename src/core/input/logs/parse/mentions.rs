@@ -1,8 +1,8 @@
 //! Finds monitor names in log prefixes, paths, units, pods and commands.
 
-use crate::input::observation::rank_placeholder;
 use crate::mon::State;
 use crate::scenario::is_uuid;
+use crate::status_import::observation::rank_placeholder;
 
 const MAX_NAME_BYTES: usize = 64;
 

@@ -11,10 +11,11 @@ use super::record::Record;
 use super::sync_loop::{SyncLine, SyncLoop};
 use super::tally::{ObservationSet, merge_periods};
 use crate::input::detail::Detail;
-use crate::input::excerpt::excerpt;
 use crate::input::instant::Instant;
-use crate::input::observation::{Fact, Message, Observation, Period, Source};
+use crate::input::observation::{Fact, Message, Observation, Period};
 use crate::mon::State;
+use crate::status_import::excerpt::excerpt;
+use crate::status_import::observation::Source;
 
 /// Maximum gap between the log lines of one election. An electing monitor logs every 5 s, and a peon does not log that
 /// an election ended, so a longer gap is treated as a new election.

@@ -6,7 +6,8 @@
 use super::names::parse_number;
 use super::tally::merge_periods;
 use crate::input::instant::{Instant, SECOND};
-use crate::input::observation::{Fact, Message, Observation, Period, Source};
+use crate::input::observation::{Fact, Message, Observation, Period};
+use crate::status_import::observation::Source;
 
 /// One restart is normal: a monitor fetches the versions that it missed during a full sync.
 const MIN_RESTARTS: u32 = 2;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::input::observation::{Fact, Message, Observation, Period};
+use crate::status_import::cluster::ClusterView;
 
 /// Maximum number of distinct observations. Bounds memory for damaged logs, which can name any number of monitors.
 const MAX_OBSERVATIONS: usize = 2_000;

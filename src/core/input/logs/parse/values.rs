@@ -4,8 +4,9 @@
 use super::mentions;
 use super::origin::{self, Source};
 use crate::input::detail::SystemError;
-use crate::input::observation::{Fact, Message, rank_placeholder};
+use crate::input::observation::{Fact, Message};
 use crate::status_import;
+use crate::status_import::observation::rank_placeholder;
 
 /// A line that matches a row of the message table, split around the row's keywords.
 pub(super) struct KeywordMatch<'a> {

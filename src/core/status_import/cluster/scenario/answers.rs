@@ -2,12 +2,12 @@
 
 use super::members::find_monitor;
 use super::{MonStatus, ObservedCluster, is_same_member, member_address};
-use crate::input::observation::{Answer, Monmap};
 use crate::mon::MonId;
 use crate::scenario::format::read::check_name;
 use crate::scenario::{Origin, ReportedLeader, Scenario, addr_key, limits};
 use crate::sim::{MonSpec, Starts, default_addr};
 use crate::status_import::cluster::known_to_differ;
+use crate::status_import::observation::{Answer, Monmap};
 use crate::text::{LocalizedText, Phrase};
 
 /// Applies each `mon_status` answer to `scenario`. `monmap` is the scenario's monmap, without placeholder addresses.

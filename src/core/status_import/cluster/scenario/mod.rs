@@ -9,10 +9,11 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use super::{choose_monmap, is_stray_solo_monmap, is_unrelated, known_to_differ};
-use crate::input::observation::{Answer, Fact, Member, Monmap, Observation};
 use crate::mon::{Edition, Release, Strategy};
 use crate::scenario::{Scenario, limits};
 use crate::status_import::Listing;
+use crate::status_import::cluster::ClusterView;
+use crate::status_import::observation::{Answer, Fact, Member, Monmap, Observation};
 use crate::text::{LocalizedText, Phrase};
 
 /// Maximum number of `mon_status` answers to use. Damaged input can name any number of monitors.
@@ -82,7 +83,7 @@ fn first_monmap(observations: &[Observation]) -> Option<&Monmap> {
 /// Returns the last `mon_status` of each monitor, except those of clusters that are unrelated to `monmap`.
 fn last_mon_statuses<'a>(observations: &'a [Observation], monmap: Option<&Monmap>) -> Vec<MonStatus<'a>> {
     let mut statuses: Vec<MonStatus<'_>> = Vec::new();
-    for observation in observations.iter().filter(|observation| !is_unrelated(observation, monmap)) {
+    for observation in observations.iter().filter(|observation| !is_unrelated(*observation, monmap)) {
         let Fact::Answer(answer) = &observation.fact else { continue };
         let [name] = &observation.monitors[..] else { continue };
 
@@ -255,7 +256,7 @@ impl<'a> ObservedCluster<'a> {
 
     fn release_of(&self, name: &str) -> Option<Release> {
         self.observations.iter().rev().find_map(|observation| match observation.fact {
-            Fact::Release(number) if observation.is_about(name) => Some(Release(number)),
+            Fact::Release(number) if observation.monitors.iter().any(|other| other == name) => Some(Release(number)),
             _ => None,
         })
     }

@@ -1,13 +1,13 @@
 //! Decides which monitors are running when the simulation starts, and records the observed quorum.
 
 use super::{MonStatus, ObservedCluster, members};
-use crate::input::observation::{Fact, Observation};
 use crate::mon::MonId;
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{Origin, ReportedLeader, Scenario, limits};
 use crate::sim::Starts;
 use crate::status_import::Listing;
 use crate::status_import::cluster::{StatusClaims, is_monmap_outdated};
+use crate::status_import::observation::{Fact, Observation};
 use crate::text::{LocalizedText, Phrase};
 
 /// The observed state in which the simulated cluster starts.

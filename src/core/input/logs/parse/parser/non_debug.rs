@@ -3,7 +3,6 @@
 
 use super::{FileParser, origin_from_preamble};
 use crate::input::detail::{Detail, SystemError};
-use crate::input::excerpt::excerpt_at;
 use crate::input::logs::parse::blocks::{ANY_DAEMON, UNNAMED_MONITOR};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::event_store::EventStore;
@@ -13,7 +12,9 @@ use crate::input::logs::parse::mentions;
 use crate::input::logs::parse::origin::{self, Origin, Source};
 use crate::input::logs::parse::record::Record;
 use crate::input::logs::parse::values::Attribution;
-use crate::input::observation::{self, Fact, Message, Observation, Period};
+use crate::input::observation::{Fact, Message, Observation, Period};
+use crate::status_import::excerpt::excerpt_at;
+use crate::status_import::observation;
 
 /// A fact, and the monitors that it is about.
 struct AttributedFact {

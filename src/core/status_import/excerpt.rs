@@ -2,14 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::observation::{Evidence, Source};
 use crate::text::passwords;
 
 const MAX_EXCERPT_CHARS: usize = 160;
 const MAX_BYTES_BEFORE_MATCH: usize = MAX_EXCERPT_CHARS * 2 / 3;
 
-/// A piece of the input. Rules can compare excerpts, but cannot read them, because anonymizing removes their text. The
-/// parsers record what a rule needs as a `Fact` or a `Detail`.
+/// A piece of the input. Rules only compare excerpts, because anonymizing removes their text. The parsers record what a
+/// rule needs as a fact.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Excerpt {
     text: String,
@@ -19,32 +18,25 @@ pub(crate) struct Excerpt {
 
 impl Excerpt {
     /// Returns the start of the text without its numbers, so that a parser can merge repetitions of a message.
-    pub(super) fn pattern(&self) -> String {
+    pub(crate) fn pattern(&self) -> String {
         self.text.chars().filter(|c| !c.is_ascii_hexdigit()).take(48).collect()
     }
-}
 
-impl Evidence {
-    /// Returns the text to quote for `source`. Rules cannot call this, because they get only the observations.
-    pub(crate) fn quoted_text<'a>(&self, source: &'a Source) -> &'a str {
-        if self.is_anonymized || source.text.text.is_empty() { source.summary.trim() } else { &source.text.text }
+    /// Returns the text to quote. A rule must not depend on it, because it is empty in anonymized evidence.
+    pub(crate) fn quotation(&self) -> &str {
+        &self.text
     }
 
-    /// Replaces the text of each excerpt with a number. An excerpt that already has a number keeps it.
-    pub(super) fn remove_excerpts(&mut self) {
-        let mut numbers = BTreeMap::new();
-        let sources = self.observations.iter_mut().map(|observation| &mut observation.source);
-        for Source { text: excerpt, .. } in sources.chain(self.gaps.iter_mut().map(|gap| &mut gap.source)) {
-            let next_number = numbers.len();
-            let text = std::mem::take(&mut excerpt.text);
-            let number = *numbers.entry(text).or_insert(next_number);
-            excerpt.replacement.get_or_insert(number);
-        }
+    /// Replaces the text with its number in `numbers`. An excerpt that already has a number keeps it.
+    pub(crate) fn anonymize(&mut self, numbers: &mut BTreeMap<String, usize>) {
+        let next_number = numbers.len();
+        let number = *numbers.entry(std::mem::take(&mut self.text)).or_insert(next_number);
+        self.replacement.get_or_insert(number);
     }
 }
 
 /// Returns an excerpt of `text` that includes the byte at `offset`, omitting any cluster log or journal header.
-pub(super) fn excerpt_at(text: &str, offset: usize) -> Excerpt {
+pub(crate) fn excerpt_at(text: &str, offset: usize) -> Excerpt {
     const HEADER_ENDS: [&str; 6] = ["] : ", "[WRN] ", "[ERR] ", "[INF] ", "[DBG] ", "]: "];
     // Mask first, because the excerpt may omit the text that marks a password.
     let masked = passwords::mask(text);
