@@ -12,6 +12,7 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::text::Lang;
+use monscope_core::view::case::recording::of_report;
 use monscope_core::view::recording::{Recording, Replay};
 use monscope_core::view::{EvidenceLevel, Source};
 
@@ -27,7 +28,7 @@ fn collect_facts(evidence: &Evidence) -> Vec<String> {
     let mut facts: Vec<String> = report.quorum.members.iter().map(|name| format!("{name} in quorum")).collect();
     facts.extend(report.quorum.leader.as_ref().map(|name| format!("{name} leads")));
     facts.extend((report.quorum.state != QuorumState::Unknown).then(|| format!("{:?}", report.quorum.state)));
-    let Some(recording) = Recording::of_report(&report, evidence) else { return facts };
+    let Some(recording) = of_report(&report, evidence) else { return facts };
     let replay = Replay::new(Rc::new(recording.clone()));
     for (mon, provenance) in recording.scene(replay.now()).monitors.iter().zip(recording.provenance(replay.now())) {
         let name = &mon.name;

@@ -9,6 +9,7 @@ use monscope_core::shell::Method;
 use monscope_core::sim::{MonSpec, Starts};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::EvidenceLevel;
+use monscope_core::view::case::recording::of_report;
 use monscope_core::view::recording::Recording;
 
 use super::advice::diagnose;
@@ -139,7 +140,7 @@ fn summarize_sample(sample: &str) -> String {
 /// Formats the name and state of each monitor whose state the evidence shows.
 fn observed_states(evidence: &Evidence) -> Vec<String> {
     let report = diagnosis::diagnose(evidence, &Options::new(evidence, Lang::En));
-    let recording = Recording::of_report(&report, evidence).expect("the report names monitors");
+    let recording = of_report(&report, evidence).expect("the report names monitors");
     let monitors = recording.scene(Time::ZERO).monitors.into_iter().zip(recording.provenance(Time::ZERO));
     let observed = monitors.filter(|(_, provenance)| provenance.level == EvidenceLevel::Observed);
     observed.filter_map(|(mon, _)| Some(format!("{} {}", mon.name, mon.state?.name()))).collect()

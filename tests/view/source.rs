@@ -11,6 +11,7 @@ use monscope_core::mon::{MonId, State, Time};
 use monscope_core::player::{Clock, Player};
 use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
+use monscope_core::view::case::recording::of_report;
 use monscope_core::view::case::{Outcome, Session};
 use monscope_core::view::draw::svg;
 use monscope_core::view::image::{self, ImageOptions, picture_of};
@@ -53,7 +54,7 @@ fn replay_output(output: Vec<u8>) -> Replay {
     reader.feed(&output);
     let evidence = reader.into_reading().evidence;
     let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
-    Replay::new(Rc::new(Recording::of_report(&report, &evidence).expect("the report names monitors")))
+    Replay::new(Rc::new(of_report(&report, &evidence).expect("the report names monitors")))
 }
 
 fn sources() -> [Box<dyn Source>; 2] {

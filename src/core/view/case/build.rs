@@ -4,7 +4,7 @@ use super::anonymize::{add_real_name, placeholder_for, with_placeholders};
 use super::private::PrivateData;
 use super::report::{CaseReport, ReportContext};
 use super::simulations::{self, Simulation, cluster_key};
-use super::{Case, Guide, Outcome, Variant};
+use super::{Case, Guide, Outcome, Variant, recording};
 use crate::diagnosis::observed::has_unrelated_monitors;
 use crate::diagnosis::{Options, Report, diagnose, full_reports};
 use crate::experiment::match_imported_status;
@@ -218,7 +218,7 @@ impl CaseParts {
 
         Self {
             evidence: input.evidence.clone(),
-            timeline: has_timeline.then(|| Recording::from_log_run(log_run, lang)),
+            timeline: has_timeline.then(|| recording::from_log_run(log_run, lang)),
             imported_scenario: imported_scenario(input, report).cloned(),
             log_scenario: if has_timeline { scenario_from_logs(log_run, lang) } else { None },
             is_anonymous: false,
@@ -266,7 +266,7 @@ impl CaseParts {
             options.install.method = report.install;
             CaseReport::new(report, &context, &options)
         });
-        let recording = Recording::from_case(timeline, first_report, &evidence, lang);
+        let recording = recording::from_case(timeline, first_report, &evidence, lang);
 
         let mut simulations = match &imported_scenario {
             Some(scenario) => simulations::from_status(scenario, first_report, lang),

@@ -6,6 +6,7 @@
 mod anonymize;
 mod build;
 mod private;
+pub mod recording;
 mod report;
 mod simulations;
 

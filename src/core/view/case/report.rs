@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::recording::time_of;
 use crate::diagnosis::events::Event;
 use crate::diagnosis::{Confidence, LearnMore, MonitorStatus, NextStep, Options, Quote, Report, RestartPlan, Severity};
 use crate::input::instant::Instant;
@@ -174,7 +175,7 @@ impl ReportContext<'_> {
     }
 
     fn recording_time_us(&self, at: Instant) -> Option<u64> {
-        self.recording.map(|recording| recording.time_of(at).as_micros())
+        self.recording.map(|recording| time_of(recording, at).as_micros())
     }
 
     fn quote_line(&self, line_index: u32) -> Quote {

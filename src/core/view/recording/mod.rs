@@ -3,16 +3,13 @@
 //!
 //! Times are microseconds from the start of the recording. A monitor is identified by its index in `Recording::names`.
 
-pub(crate) mod events;
-mod latest;
 mod marks;
-mod of_logs;
 mod of_real_run;
-mod of_report;
 mod replay;
 mod scene;
 mod verdict;
 
+pub(crate) use marks::TimedMark;
 pub use replay::Replay;
 
 use std::cmp::Reverse;
@@ -22,45 +19,48 @@ use serde::{Deserialize, Serialize};
 use super::source::{EventRow, EvidenceLevel, QuotedLine, window_around_now};
 use super::timeline::WallClock;
 use crate::experiment::real_run::RealRun;
-use crate::input::instant::Instant;
 use crate::mon::{MonId, State, Time};
 
 /// The maximum number of causes listed in one row of the log.
 const MAX_CAUSES_PER_ROW: usize = 8;
 
+/// How long the report's final state lasts in the recording. It directly follows the logs, because status output has no
+/// timestamp.
+pub(crate) const LATEST_STATE_DURATION_US: u64 = 1_000;
+
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recording {
-    origin: Origin,
+    pub(crate) origin: Origin,
     /// The start of the recording, in microseconds since the Unix epoch.
-    start_us: i64,
-    end_us: u64,
-    names: Vec<String>,
-    monitors: Vec<Monitor>,
-    elections: Vec<Election>,
+    pub(crate) start_us: i64,
+    pub(crate) end_us: u64,
+    pub(crate) names: Vec<String>,
+    pub(crate) monitors: Vec<Monitor>,
+    pub(crate) elections: Vec<Election>,
     /// The logged votes, as `(time, voter, candidate)`.
-    votes: Vec<(u64, u8, u8)>,
+    pub(crate) votes: Vec<(u64, u8, u8)>,
     /// The start and end of each period with map updates blocked. The last outage may have no end.
-    outages: Vec<(u64, Option<u64>)>,
+    pub(crate) outages: Vec<(u64, Option<u64>)>,
     /// The connectivity changes, as `(time, pairs of monitors that cannot reach each other from then on)`.
-    cuts: Vec<(u64, Vec<(u8, u8)>)>,
+    pub(crate) cuts: Vec<(u64, Vec<(u8, u8)>)>,
     /// Groups of out-of-quorum monitors that are known to be able to reach each other.
-    groups: Vec<Vec<u8>>,
-    events: Vec<Event>,
+    pub(crate) groups: Vec<Vec<u8>>,
+    pub(crate) events: Vec<Event>,
     /// The final state from the diagnosis report, shown after the logs end. It uses the same monitor ids as this
     /// recording.
-    latest: Option<Box<Self>>,
+    pub(crate) latest: Option<Box<Self>>,
     /// Whether the evidence for the final state (`latest`) includes status output, rather than only logs.
-    has_status: bool,
-    marks: Vec<marks::TimedMark>,
+    pub(crate) has_status: bool,
+    pub(crate) marks: Vec<TimedMark>,
     /// The `monscope lab` run behind this recording, which adds each monitor's own epoch, vote and leader. Not
     /// serialized, because the worker never produces one.
     #[serde(skip)]
-    real: Option<RealRun>,
+    pub(crate) real: Option<RealRun>,
 }
 
 /// The kind of input that a recording was built from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-enum Origin {
+pub(crate) enum Origin {
     #[default]
     Logs,
     /// A diagnosis report, which describes the cluster at a single instant.
@@ -69,7 +69,7 @@ enum Origin {
 
 /// Whether the cluster has a quorum, according to a diagnosis report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum QuorumStatus {
+pub(crate) enum QuorumStatus {
     Present,
     Unstable,
     Lost,
@@ -78,45 +78,35 @@ enum QuorumStatus {
 
 /// The observed history of one monitor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-struct Monitor {
+pub(crate) struct Monitor {
     /// The monitor's rank, or `None` if it is not in the monmap.
-    rank: Option<u8>,
+    pub(crate) rank: Option<u8>,
     /// Whether `rank` is the real rank. If not, the value only positions the monitor in the cluster view, and must not
     /// be shown.
-    is_rank_known: bool,
+    pub(crate) is_rank_known: bool,
     /// The epoch from the monitor's own status output.
-    epoch: Option<u32>,
+    pub(crate) epoch: Option<u32>,
     /// The monitor's states in time order. Each period lasts until the next one starts.
-    periods: Vec<Period>,
+    pub(crate) periods: Vec<Period>,
     /// The times at which the monitor left with `quorum exit` (`true`) or took part again (`false`).
-    exits: Vec<(u64, bool)>,
+    pub(crate) exits: Vec<(u64, bool)>,
     /// The times at which the monitor's process started.
-    starts: Vec<u64>,
+    pub(crate) starts: Vec<u64>,
     /// The times at which the monitor stopped or went silent.
-    stops: Vec<u64>,
+    pub(crate) stops: Vec<u64>,
 }
 
-/// A period that a monitor spent in one state: `(start in microseconds, state, certainty)`.
+/// A period that a monitor spent in one state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Period(u64, Status, EvidenceLevel);
-
-impl Period {
-    const fn start_us(&self) -> u64 {
-        self.0
-    }
-
-    const fn status(&self) -> Status {
-        self.1
-    }
-
-    const fn certainty(&self) -> EvidenceLevel {
-        self.2
-    }
+pub(crate) struct Period {
+    pub(crate) start_us: u64,
+    pub(crate) status: Status,
+    pub(crate) certainty: EvidenceLevel,
 }
 
 /// A monitor's state, as far as the evidence shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Status {
+pub(crate) enum Status {
     Leader,
     Peon,
     Electing,
@@ -135,6 +125,10 @@ enum Status {
 }
 
 impl Status {
+    pub(crate) const fn is_in_quorum(self) -> bool {
+        matches!(self, Self::Leader | Self::Peon)
+    }
+
     const fn state(self) -> Option<State> {
         Some(match self {
             Self::Leader => State::Leader,
@@ -149,28 +143,28 @@ impl Status {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-struct Election {
-    at: u64,
-    won_at: Option<u64>,
-    winner: Option<u8>,
+pub(crate) struct Election {
+    pub(crate) at: u64,
+    pub(crate) won_at: Option<u64>,
+    pub(crate) winner: Option<u8>,
     /// The members of the resulting quorum. Empty if they are unknown.
-    quorum: Vec<u8>,
-    epoch: Option<u32>,
+    pub(crate) quorum: Vec<u8>,
+    pub(crate) epoch: Option<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Event {
-    at: u64,
+pub(crate) struct Event {
+    pub(crate) at: u64,
     /// Whether the event was logged or inferred.
-    known: EvidenceLevel,
-    text: String,
+    pub(crate) known: EvidenceLevel,
+    pub(crate) text: String,
     /// The kind of incident. `None` for the call and the result of an election.
-    incident: Option<String>,
-    monitors: Vec<u8>,
+    pub(crate) incident: Option<String>,
+    pub(crate) monitors: Vec<u8>,
     /// The index of the event that caused this one.
-    cause: Option<usize>,
+    pub(crate) cause: Option<usize>,
     /// The log lines quoted as evidence.
-    lines: Vec<QuotedLine>,
+    pub(crate) lines: Vec<QuotedLine>,
 }
 
 /// Returns the items that start at or before `now`. `items` must be sorted by start time.
@@ -193,9 +187,16 @@ impl Recording {
         &self.names
     }
 
-    /// Converts a log timestamp to a time in the recording, clamped to its start and end.
-    pub(crate) fn time_of(&self, at: Instant) -> Time {
-        Time(u64::try_from(at.since(Instant(self.start_us))).unwrap_or_default().min(self.end_us))
+    /// Returns the final state from the diagnosis report, if `now` is past the end of the logs.
+    pub(super) fn latest_state_at(&self, now: Time) -> Option<&Self> {
+        let start_us = self.latest_state_start_us()?;
+        if now.as_micros() >= start_us { self.latest.as_deref() } else { None }
+    }
+
+    /// Returns the time at which the report's final state takes over from the logs, or `None` if there is no such
+    /// state.
+    pub(super) fn latest_state_start_us(&self) -> Option<u64> {
+        self.latest.as_ref().map(|_| self.end_us.saturating_sub(LATEST_STATE_DURATION_US) + 1)
     }
 
     /// Formats a time in UTC as `09:14:23`, preceded by the month and day if the recording is longer than a day.

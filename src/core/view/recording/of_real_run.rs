@@ -28,7 +28,7 @@ fn build_monitors(real_run: &RealRun, scenario: &Scenario) -> Vec<Monitor> {
         let mut monitor = Monitor { rank, is_rank_known: rank.is_some(), ..Monitor::default() };
         // Each monitor starts as down. That state is inferred, because a stopped process logs nothing.
         if !real_run.events.is_empty() {
-            monitor.periods.push(Period(0, Status::Down, EvidenceLevel::Inferred));
+            monitor.periods.push(Period { start_us: 0, status: Status::Down, certainty: EvidenceLevel::Inferred });
         }
         monitor
     };
@@ -38,14 +38,16 @@ fn build_monitors(real_run: &RealRun, scenario: &Scenario) -> Vec<Monitor> {
         let at_us = at.as_micros();
         let monitor = &mut monitors[mon.index()];
         let period = match event {
-            RealEvent::Role { state, .. } => Period(at_us, status_from_state(*state), EvidenceLevel::Observed),
+            RealEvent::Role { state, .. } => {
+                Period { start_us: at_us, status: status_from_state(*state), certainty: EvidenceLevel::Observed }
+            }
             RealEvent::Stop => {
                 monitor.stops.push(at_us);
-                Period(at_us, Status::Down, EvidenceLevel::Inferred)
+                Period { start_us: at_us, status: Status::Down, certainty: EvidenceLevel::Inferred }
             }
             _ => continue,
         };
-        if monitor.periods.last().is_none_or(|last_period| last_period.status() != period.status()) {
+        if monitor.periods.last().is_none_or(|last_period| last_period.status != period.status) {
             monitor.periods.push(period);
         }
     }

@@ -17,9 +17,9 @@ const TYPICAL_ELECTION_TIME: Span = Span::from_secs(2);
 
 impl Monitor {
     /// Returns the monitor's state at `now`, and whether that state was logged or inferred.
-    pub(super) fn status_at(&self, now: Time) -> (Status, EvidenceLevel) {
-        let (status, certainty) = match items_up_to(&self.periods, now, Period::start_us).last() {
-            Some(period) => (period.status(), period.certainty()),
+    pub(crate) fn status_at(&self, now: Time) -> (Status, EvidenceLevel) {
+        let (status, certainty) = match items_up_to(&self.periods, now, |period| period.start_us).last() {
+            Some(period) => (period.status, period.certainty),
             None => (Status::Unknown, EvidenceLevel::Unknown),
         };
         match status {
@@ -169,7 +169,7 @@ impl Recording {
     pub(crate) fn timeline_data(&self) -> Facts {
         let mut facts = Facts::new(self.names.clone(), Folding::new(TYPICAL_ELECTION_TIME, TYPICAL_ELECTION_TIME));
         for (id, monitor) in (0..).zip(&self.monitors) {
-            for Period(at, status, _) in &monitor.periods {
+            for Period { start_us: at, status, certainty: _ } in &monitor.periods {
                 // A recording has no trace events, so the id is a placeholder.
                 let event = EventId(NonZeroU32::MIN);
                 facts.step(MonId(id), Step { at: Time(*at), event, state: status.state(), epoch: None, boots: false });
@@ -216,13 +216,13 @@ impl Recording {
     }
 
     fn lane_annotations(&self, monitor: &Monitor) -> LaneAnnotations {
-        let period_ends = monitor.periods.iter().skip(1).map(Period::start_us).chain([self.end_us]);
+        let period_ends = monitor.periods.iter().skip(1).map(|period| period.start_us).chain([self.end_us]);
         let uncertain_periods = monitor
             .periods
             .iter()
             .zip(period_ends)
-            .filter(|(period, _)| period.certainty() != EvidenceLevel::Observed)
-            .map(|(period, end_us)| (Time(period.start_us()), Time(end_us), period.status().state()));
+            .filter(|(period, _)| period.certainty != EvidenceLevel::Observed)
+            .map(|(period, end_us)| (Time(period.start_us), Time(end_us), period.status.state()));
         LaneAnnotations {
             uncertain_periods: uncertain_periods.collect(),
             start_times: monitor.starts.iter().copied().map(Time).collect(),
@@ -232,7 +232,7 @@ impl Recording {
 
     /// Every instant at which the scene or the log changes, in order.
     pub(super) fn change_times_us(&self) -> Vec<u64> {
-        let period_starts = self.monitors.iter().flat_map(|monitor| &monitor.periods).map(Period::start_us);
+        let period_starts = self.monitors.iter().flat_map(|monitor| &monitor.periods).map(|period| period.start_us);
         let mark_boundaries = self.marks.iter().flat_map(|mark| &mark.spans).flat_map(|span| [span.start, span.end]);
         let mut times_us: Vec<u64> = period_starts
             .chain(self.monitors.iter().flat_map(|monitor| &monitor.exits).map(|&(at, _)| at))

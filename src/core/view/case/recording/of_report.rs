@@ -1,48 +1,46 @@
 //! Builds a recording that shows a single instant: the cluster state in a diagnosis report.
 
-use super::latest::display_name;
-use super::{Election, Monitor, Origin, Period, QuorumStatus, Recording, Status};
+use super::display_name;
 use crate::diagnosis::observed::{self, ObservedMonitor};
 use crate::diagnosis::{QuorumState, Report};
 use crate::input::observation::Evidence;
 use crate::mon::State;
 use crate::mon::rank::MONITORS_MAX;
 use crate::view::EvidenceLevel;
+use crate::view::recording::{Election, Monitor, Origin, Period, QuorumStatus, Recording, Status};
 
-impl Recording {
-    /// Builds a recording of the state that `report` describes. Returns `None` if the evidence names no monitor.
-    pub fn of_report(report: &Report, evidence: &Evidence) -> Option<Self> {
-        let mut observed_monitors = observed::monitors(evidence, &report.findings);
-        observed_monitors.truncate(MONITORS_MAX);
-        if observed_monitors.is_empty() {
-            return None;
-        }
-
-        let is_in_quorum = |monitor: &ObservedMonitor| report.quorum.members.contains(&monitor.name);
-        let is_leader = |monitor: &ObservedMonitor| is_in_quorum(monitor) && monitor.state == Some(State::Leader);
-        let mut elections = Vec::new();
-        if let Some(&winner) = ids_where(&observed_monitors, &is_leader).first() {
-            let quorum = ids_where(&observed_monitors, &is_in_quorum);
-            elections.push(Election { winner: Some(winner), quorum, ..Election::default() });
-        }
-
-        Some(Self {
-            origin: Origin::Status(match report.quorum.state {
-                QuorumState::Shown => QuorumStatus::Present,
-                QuorumState::Unstable => QuorumStatus::Unstable,
-                QuorumState::Lost => QuorumStatus::Lost,
-                QuorumState::Unknown => QuorumStatus::Unknown,
-            }),
-            names: observed_monitors.iter().map(|monitor| display_name(&monitor.name)).collect(),
-            monitors: (0..)
-                .zip(&observed_monitors)
-                .map(|(id, monitor)| build_monitor(id, monitor, is_in_quorum(monitor)))
-                .collect(),
-            elections,
-            groups: reachable_group(&observed_monitors).into_iter().collect(),
-            ..Self::default()
-        })
+/// Builds a recording of the state that `report` describes. Returns `None` if the evidence names no monitor.
+pub fn of_report(report: &Report, evidence: &Evidence) -> Option<Recording> {
+    let mut observed_monitors = observed::monitors(evidence, &report.findings);
+    observed_monitors.truncate(MONITORS_MAX);
+    if observed_monitors.is_empty() {
+        return None;
     }
+
+    let is_in_quorum = |monitor: &ObservedMonitor| report.quorum.members.contains(&monitor.name);
+    let is_leader = |monitor: &ObservedMonitor| is_in_quorum(monitor) && monitor.state == Some(State::Leader);
+    let mut elections = Vec::new();
+    if let Some(&winner) = ids_where(&observed_monitors, &is_leader).first() {
+        let quorum = ids_where(&observed_monitors, &is_in_quorum);
+        elections.push(Election { winner: Some(winner), quorum, ..Election::default() });
+    }
+
+    Some(Recording {
+        origin: Origin::Status(match report.quorum.state {
+            QuorumState::Shown => QuorumStatus::Present,
+            QuorumState::Unstable => QuorumStatus::Unstable,
+            QuorumState::Lost => QuorumStatus::Lost,
+            QuorumState::Unknown => QuorumStatus::Unknown,
+        }),
+        names: observed_monitors.iter().map(|monitor| display_name(&monitor.name)).collect(),
+        monitors: (0..)
+            .zip(&observed_monitors)
+            .map(|(id, monitor)| build_monitor(id, monitor, is_in_quorum(monitor)))
+            .collect(),
+        elections,
+        groups: reachable_group(&observed_monitors).into_iter().collect(),
+        ..Recording::default()
+    })
 }
 
 fn ids_where(monitors: &[ObservedMonitor], predicate: &dyn Fn(&ObservedMonitor) -> bool) -> Vec<u8> {
@@ -86,7 +84,7 @@ fn build_monitor(id: u8, observation: &ObservedMonitor, is_in_quorum: bool) -> M
         rank: observation.is_member.then_some(id),
         is_rank_known: observation.has_known_rank,
         epoch: observation.epoch.and_then(|epoch| epoch.try_into().ok()),
-        periods: vec![Period(0, status, certainty)],
+        periods: vec![Period { start_us: 0, status, certainty }],
         ..Monitor::default()
     }
 }
