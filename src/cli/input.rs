@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use monscope_core::input::anonymize::HIDDEN_VALUE;
 use monscope_core::input::observation::Evidence;
 use monscope_core::input::source_errors::{line_errors, source_errors, source_warnings};
-use monscope_core::input::{Document, FILE_MAX, logs};
+use monscope_core::input::{Document, FILE_MAX, document_evidence, document_text, logs, open_document};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, Entry, GALLERY};
 use monscope_core::text::{Lang, Phrase};
@@ -65,21 +65,23 @@ pub(crate) fn load_scenario(path: &Path, lang: Lang) -> Result<Scenario> {
 pub(crate) fn load_with_evidence(path: &Path, lang: Lang) -> Result<(Scenario, Evidence)> {
     let (document, bytes) = read_document(path, lang)?;
     // Authors check a scenario by running it.
-    let errors = line_errors(&bytes, &document);
+    let text = document_text(&bytes);
+    let errors = line_errors(&text, &document);
     if !errors.is_empty() {
         return Err(Error::from_source_errors(&label(path), &errors, lang));
     }
 
-    print_warnings(&document, &bytes, &label(path), lang);
-    let evidence = document.evidence(&label(path), &bytes);
+    print_warnings(&document, &text, &label(path), lang);
+    let evidence = document_evidence(&document, &label(path), &bytes);
     Ok((document.scenario, evidence))
 }
 
-/// Reads and parses a scenario file, and prints its warnings. Returns the parsed document and the raw bytes.
-pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8>)> {
+/// Reads and parses a scenario file, and prints its warnings. Returns the parsed document and its text.
+pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, String)> {
     let (document, bytes) = read_document(path, lang)?;
-    print_warnings(&document, &bytes, &label(path), lang);
-    Ok((document, bytes))
+    let text = document_text(&bytes);
+    print_warnings(&document, &text, &label(path), lang);
+    Ok((document, text))
 }
 
 fn read_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8>)> {
@@ -95,14 +97,15 @@ fn read_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8>)> {
     Ok((document, bytes))
 }
 
-pub(crate) fn print_warnings(document: &Document, bytes: &[u8], label: &str, lang: Lang) {
-    for warning in source_warnings(bytes, document) {
+pub(crate) fn print_warnings(document: &Document, text: &str, label: &str, lang: Lang) {
+    for warning in source_warnings(text, document) {
         output::warn(format!("{label}: {}", warning.text(lang)));
     }
 }
 
 pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Document> {
-    Document::open(bytes).map_err(|error| Error::from_source_errors(label, &source_errors(bytes, error), lang))
+    open_document(bytes)
+        .map_err(|error| Error::from_source_errors(label, &source_errors(&document_text(bytes), error), lang))
 }
 
 /// Reads a whole input of at most [`FILE_MAX`] bytes.

@@ -84,20 +84,22 @@ pub mod share;
 pub mod shell;
 #[doc(hidden)]
 pub mod sim;
-#[cfg(test)]
-mod spelling_test;
 #[doc(hidden)]
 pub mod status_import;
 #[doc(hidden)]
 pub mod storage;
-// The test support crate depends on this one, so the unit tests include only this file from it.
-#[cfg(test)]
-#[path = "../../tests/support/cases.rs"]
-pub mod test_cases;
 #[doc(hidden)]
 pub mod text;
 #[doc(hidden)]
 pub mod view;
+
+// The test support crate depends on this one, so the unit tests include only these files from it.
+#[cfg(test)]
+#[path = "../../tests/support/arbitrary.rs"]
+mod arbitrary;
+#[cfg(test)]
+#[path = "../../tests/support/cases.rs"]
+pub mod test_cases;
 
 #[doc(inline)]
 pub use input::read as parse_scenario;

@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 
 use monscope_core::experiment::{Search, SearchSpec, Sweep, SweepSpec, Tally, WhatIf};
-use monscope_core::input::Document;
+use monscope_core::input::parse_document;
 use monscope_core::mon::{ElectionRule, MonId, RulesOff, Span, State, Time};
 use monscope_core::player::episodes::Episodes;
 use monscope_core::player::phases::Phases;
 use monscope_core::player::{ExpectationStatus, Player};
-use monscope_core::scenario;
 use monscope_core::scenario::settings::{Setting, Settings};
-use monscope_core::scenario::{Change, Scenario};
+use monscope_core::scenario::{self, Change, Scenario};
 use monscope_core::sim::{Action, EventKind, Property};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::code::{DecisionCode, Listings};
@@ -34,9 +33,7 @@ const FAILOVER: &str = "monitors 5; at 10s kill a";
 const LATECOMER: &str = "monitors 3; mon a epoch 40; mon b epoch 40; at 0s boot a b; at 20s boot c";
 
 fn try_read(text: &str) -> Result<Scenario, String> {
-    Document::open(text.replace("; ", "\n").as_bytes())
-        .map(|document| document.scenario)
-        .map_err(|error| error.to_string())
+    parse_document(&text.replace("; ", "\n")).map(|document| document.scenario).map_err(|error| error.to_string())
 }
 
 fn read(text: &str) -> Scenario {

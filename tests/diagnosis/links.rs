@@ -13,7 +13,7 @@ use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::text::Lang;
 use monscope_core::view::case::recording::of_report;
-use monscope_core::view::recording::{Recording, Replay};
+use monscope_core::view::recording::Replay;
 use monscope_core::view::{EvidenceLevel, Source};
 
 use super::{load, pasted, read};

@@ -5,9 +5,9 @@ use std::io::Write;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::write::GzEncoder;
 use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::input::Document;
 use monscope_core::input::logs::TimeDefaults;
 use monscope_core::input::source_errors::{SourceError, source_errors};
+use monscope_core::input::{document_text, open_document};
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Outcome, Session};
 use proptest::prelude::*;
@@ -68,7 +68,7 @@ fn collect_outputs(files: &[File]) -> String {
         _ => &[],
     };
     let stored: String = stored.iter().map(|(_, text)| String::from_utf8_lossy(text)).collect();
-    let error = Document::open(&files[0].1).err();
+    let error = open_document(&files[0].1).err();
     format!(
         "{report:?} {:?} {:?} {outcome:?} {error:?} {stored}",
         super::agreement::json_findings(&input),
@@ -154,8 +154,8 @@ fn an_error_does_not_quote_a_password() {
         "monitors 3\nseed https://a:Hunter2@a-long-host-name",
         "monitors 3\npassword=Hunter2\nseed 1",
     ] {
-        let error = Document::open(text.as_bytes()).err().expect("an error");
-        for SourceError { error, line } in source_errors(text.as_bytes(), error) {
+        let error = open_document(text.as_bytes()).err().expect("an error");
+        for SourceError { error, line } in source_errors(&document_text(text.as_bytes()), error) {
             assert!(!format!("{error} {line:?}").contains("Hunter2"), "{error} {line:?}");
         }
     }
@@ -229,7 +229,7 @@ fn a_line_that_was_not_understood_is_masked() {
 fn an_error_in_a_scenario_does_not_quote_a_key() {
     let key = "AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==";
     for text in [format!("monitors 3\nseed {key}"), format!(r#"{{"monscope": 1, "monitors": "{key}"}}"#)] {
-        let errors = [monscope_core::parse_scenario(&text).err(), Document::open(text.as_bytes()).err()];
+        let errors = [monscope_core::parse_scenario(&text).err(), open_document(text.as_bytes()).err()];
         for error in errors.map(|error| error.expect("an invalid scenario").to_string()) {
             assert!(error.contains("KEY_REDACTED"), "{error}");
         }

@@ -6,7 +6,7 @@
 use std::fs;
 
 use monscope_core::experiment::match_imported_status;
-use monscope_core::input::Document;
+use monscope_core::input::open_document;
 use monscope_core::mon::{Edition, MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -286,7 +286,7 @@ fn output_that_a_scenario_quotes_does_not_hide_its_errors() {
     let status = "mon: 3 daemons, quorum a,b,c (age 4d)";
     for quotation in [format!("# {status}"), format!("note 0s \"{status}\"")] {
         let text = format!("monitors 3\n{quotation}\nat 5s kill a\nat 6s hael\n");
-        let error = Document::open(text.as_bytes()).map(|_| ()).expect_err("a misspelled action");
+        let error = open_document(text.as_bytes()).map(|_| ()).expect_err("a misspelled action");
         assert!(error.to_string().contains("hael"), "{error}");
     }
     assert_eq!(read(&format!("on my cluster:\n# ceph -s\n{status}\n")).monitors.len(), 3);

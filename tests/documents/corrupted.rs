@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use monscope_core::input::{Document, read};
+use monscope_core::input::{open_document, read};
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
@@ -82,7 +82,7 @@ fn check_corruptions(samples: &[Vec<u8>]) {
             corrupt(&mut bytes, samples, &mut dice);
         }
 
-        match Document::open(&bytes) {
+        match open_document(&bytes) {
             Ok(opened) => assert!(!opened.scenario.monitors.is_empty()),
             Err(error) => assert!(!error.text(Lang::En).is_empty()),
         }

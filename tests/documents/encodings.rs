@@ -1,7 +1,7 @@
 //! Input is UTF-8, or UTF-16 with a byte order mark. Nothing else is guessed, and no text is decoded a second time.
 
 use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::input::{Document, Reader};
+use monscope_core::input::{Reader, open_document};
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Lang;
 use proptest::prelude::*;
@@ -24,7 +24,7 @@ fn replace_marker(template: &str, bytes: &[u8]) -> Vec<u8> {
 fn open_file(bytes: &[u8]) -> Result<Scenario, String> {
     let mut reader = Reader::default();
     bytes.chunks(7).for_each(|chunk| reader.feed(chunk));
-    let [whole, streamed] = [Document::open(bytes), reader.into_reading().cluster]
+    let [whole, streamed] = [open_document(bytes), reader.into_reading().cluster]
         .map(|result| result.map(|document| document.scenario).map_err(|error| error.to_string()));
     assert_eq!(whole, streamed, "{}", bytes.escape_ascii());
     whole

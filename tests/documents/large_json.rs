@@ -1,6 +1,6 @@
 //! A large JSON scenario gives the same result as a small one.
 
-use monscope_core::input::Document;
+use monscope_core::input::open_document;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::limits::{DOCUMENT_MAX, LINES_MAX, SCRIPT_MAX};
 use monscope_core::scenario::syntax::DocError;
@@ -19,7 +19,7 @@ fn surroundings(json: &str) -> [String; 3] {
 }
 
 fn open(text: &str) -> Result<Scenario, DocError> {
-    Document::open(text.as_bytes()).map(|document| document.scenario)
+    open_document(text.as_bytes()).map(|document| document.scenario)
 }
 
 #[test]

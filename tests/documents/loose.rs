@@ -1,7 +1,7 @@
 //! Scenarios with informal syntax, and how release `18415e13` parsed them.
 
-use monscope_core::input::Document;
 use monscope_core::input::source_errors::source_errors;
+use monscope_core::input::{document_text, open_document};
 use monscope_core::page_url::PageUrl;
 use serde_json::Value;
 
@@ -13,11 +13,7 @@ fn loose_texts_keep_their_released_meaning() {
         let record: Value = serde_json::from_str(line).expect("a record");
         let text = record["text"].as_str().expect("a text");
         let expected = record.get("now").unwrap_or(&record["released"]).as_str().map(|text| read(text).to_text());
-        assert_eq!(
-            Document::open(text.as_bytes()).ok().map(|document| document.scenario.to_text()),
-            expected,
-            "{text}"
-        );
+        assert_eq!(open_document(text.as_bytes()).ok().map(|document| document.scenario.to_text()), expected, "{text}");
     }
 }
 
@@ -30,7 +26,7 @@ fn an_error_quotes_what_was_typed() {
         ("at 11 days kill a", 4, "found `11 days`"),
     ] {
         let text = format!("monitors 3\n{line}");
-        let errors = source_errors(text.as_bytes(), Document::open(text.as_bytes()).err().expect(line));
+        let errors = source_errors(&document_text(text.as_bytes()), open_document(text.as_bytes()).err().expect(line));
         assert_eq!((errors[0].line.as_deref(), errors[0].error.column), (Some(line), column));
         assert!(errors[0].error.to_string().contains(message), "{}", errors[0].error);
     }

@@ -3,10 +3,13 @@
 
 mod advice;
 mod anonymize;
+#[path = "../support/arbitrary.rs"]
+mod arbitrary;
 mod ceph_output;
 mod claims;
 mod corrupted;
 mod encodings;
+mod exported_page;
 mod formats;
 mod glossary;
 mod large_json;
@@ -19,7 +22,11 @@ mod mistakes;
 mod pasted;
 mod remarks;
 mod sections;
+mod spelling;
 mod surroundings;
 mod text;
 mod translations;
 mod troubleshooting;
+
+// For `arbitrary`, which is written as a module of the core.
+use monscope_core::{mon, scenario, sim};

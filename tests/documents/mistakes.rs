@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use monscope_core::editor::Draft;
-use monscope_core::input::Document;
 use monscope_core::input::source_errors::source_warnings;
+use monscope_core::input::{document_text, open_document};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
 
 fn cli_warnings(text: &str) -> String {
-    let document = Document::open(text.as_bytes()).expect(text);
-    source_warnings(text.as_bytes(), &document).iter().map(|warning| warning.text(Lang::En)).collect()
+    let document = open_document(text.as_bytes()).expect(text);
+    source_warnings(&document_text(text.as_bytes()), &document).iter().map(|warning| warning.text(Lang::En)).collect()
 }
 
 fn warnings(text: &str) -> String {

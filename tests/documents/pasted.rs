@@ -1,8 +1,8 @@
 //! Importing pasted Ceph output and scenarios.
 
 use monscope_core::diagnosis::{self, Options};
-use monscope_core::input::Document;
 use monscope_core::input::observation::Evidence;
+use monscope_core::input::{document_evidence, open_document};
 use monscope_core::mon::{Edition, MonId, Time};
 use monscope_core::scenario::{Origin, RankOrder, ReportedLeader, Scenario};
 use monscope_core::shell::Method;
@@ -10,7 +10,6 @@ use monscope_core::sim::{MonSpec, Starts};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::EvidenceLevel;
 use monscope_core::view::case::recording::of_report;
-use monscope_core::view::recording::Recording;
 
 use super::advice::diagnose;
 use super::text::{check_cases, load, load_cases, open, read, read_error};
@@ -72,7 +71,7 @@ fn every_entry_point_reads_the_same_cluster() {
         let text = String::from_utf8_lossy(&bytes);
         // `new Cluster()` and the element use the first, `run` the second, and `why` and the page the third.
         let expected = monscope_core::parse_scenario(&text).ok();
-        assert_eq!(Document::open(&bytes).ok().map(|document| document.scenario), expected, "{text}");
+        assert_eq!(open_document(&bytes).ok().map(|document| document.scenario), expected, "{text}");
         let mut reader = monscope_core::input::Reader::default();
         reader.feed(&bytes);
         assert_eq!(reader.into_reading().cluster.ok().map(|opened| opened.scenario), expected, "{text}");
@@ -90,7 +89,7 @@ fn format_own_map(s: &Scenario, mon: &MonSpec) -> String {
 
 /// Summarizes the imported cluster, or the error, in one line.
 fn summarize_sample(sample: &str) -> String {
-    let opened = match Document::open(sample.as_bytes()) {
+    let opened = match open_document(sample.as_bytes()) {
         Ok(opened) => opened,
         Err(error) => {
             let message = error.message.text(Lang::En);
@@ -133,7 +132,7 @@ fn summarize_sample(sample: &str) -> String {
 
     let reasons = diagnose(s, Lang::En).unwrap_or_default().outside;
     let reasons = reasons.iter().map(|outside| format!("; {} {:?}", outside.mon, outside.reason));
-    let states = observed_states(&opened.evidence("", sample.as_bytes()));
+    let states = observed_states(&document_evidence(&opened, "", sample.as_bytes()));
     format!("{summary} | {}{}", states.join(", "), reasons.collect::<String>())
 }
 
@@ -225,7 +224,7 @@ fn guessed_or_ignored_input_is_reported() {
             vec!["The output that starts near line 4 is malformed and was ignored."],
         ),
     ] {
-        let opened = Document::open(text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        let opened = open_document(text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let actual: Vec<String> = opened.scenario.import_remarks.iter().map(|remark| remark.text(Lang::En)).collect();
         assert_eq!(actual, remarks, "{text}");
     }
@@ -240,7 +239,7 @@ fn the_deployment_type_is_detected_from_the_prompt() {
         ("$ kubectl exec deploy/rook-ceph-tools -- ceph -s\n", Method::Rook),
     ] {
         let bytes = [prefix, status].concat().into_bytes();
-        let found = Document::open(&bytes).map(|document| document.evidence("", &bytes).install.method);
+        let found = open_document(&bytes).map(|document| document_evidence(&document, "", &bytes).install.method);
         assert_eq!(found, Ok(installed), "{prefix}");
     }
 }

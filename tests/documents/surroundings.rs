@@ -2,7 +2,7 @@
 
 use monscope_core::editor::Draft;
 use monscope_core::input::source_errors::{source_errors, source_warnings};
-use monscope_core::input::{self, Document, Reader, Reading};
+use monscope_core::input::{self, Reader, Reading, document_text, open_document};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
@@ -316,7 +316,7 @@ fn output_commands_and_sentences_are_not_statements() {
 
 #[test]
 fn the_start_of_a_later_status_is_not_a_statement() {
-    let document = Document::open(format!("{STATUS}\ncluster:\n").as_bytes()).expect("a status");
+    let document = open_document(format!("{STATUS}\ncluster:\n").as_bytes()).expect("a status");
     assert!(document.is_status());
     assert!(document.scenario.import_remarks.iter().any(|remark| remark.text(Lang::En).contains("line 2")));
 }
@@ -335,8 +335,8 @@ fn a_statement_on_the_line_of_the_output_is_refused() {
 #[test]
 fn a_possible_statement_beside_status_output_gets_a_warning() {
     let warning = |text: &str| {
-        let document = Document::open(text.as_bytes()).expect(text);
-        let warnings = source_warnings(text.as_bytes(), &document);
+        let document = open_document(text.as_bytes()).expect(text);
+        let warnings = source_warnings(&document_text(text.as_bytes()), &document);
         warnings.iter().map(|it| it.text(Lang::En)).find(|it| it.starts_with("Only Ceph's output"))
     };
     for line in "packet loss 10%|majority off|release squid|Monitors x1 y1 zed|monitor 5|kill 1234|heal".split('|') {
@@ -385,7 +385,7 @@ fn a_fenced_scenario_runs_beside_other_output() {
 #[test]
 fn missing_monitors_are_explained_by_the_first_skipped_statement() {
     for (text, line) in [("monitors 4\n```\nseed 3\n```", 1), ("Run this: ```\nmonitors 4\n```\nseed 7", 2)] {
-        let errors = source_errors(text.as_bytes(), super::text::open(text).expect_err(text));
+        let errors = source_errors(&document_text(text.as_bytes()), super::text::open(text).expect_err(text));
         assert_eq!((errors.len(), errors[0].error.line), (1, line), "{text}");
         assert!(errors[0].error.to_string().contains("move it into a fence"), "{text}");
     }

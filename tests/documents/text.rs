@@ -1,7 +1,6 @@
 //! Parsing scenarios in text and JSON form, and the errors for invalid ones.
 
-use monscope_core::input;
-use monscope_core::input::Document;
+use monscope_core::input::{self, open_document};
 use monscope_core::mon::message::Features;
 use monscope_core::mon::release::options::{OPTIONS, Unit};
 use monscope_core::mon::{Branch, Kind, MonId, Rank, RankSet, Span, State, Time};
@@ -19,7 +18,7 @@ pub(super) fn read(document: &str) -> Scenario {
 
 /// Opens a text as the CLI opens a file.
 pub(super) fn open(text: &str) -> Result<Scenario, DocError> {
-    Document::open(text.as_bytes()).map(|document| document.scenario)
+    open_document(text.as_bytes()).map(|document| document.scenario)
 }
 
 pub(super) fn read_error(document: &str) -> DocError {

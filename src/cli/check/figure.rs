@@ -3,8 +3,8 @@
 use encoding_rs::UTF_8;
 use monscope_core::figure::check::{Finding, FindingKind, check_figure, check_scenario};
 use monscope_core::figure::links::LinkAttributes;
-use monscope_core::input;
 use monscope_core::input::source_errors::source_errors;
+use monscope_core::input::{self, check_encoding};
 use monscope_core::page_url::PageUrl;
 use monscope_core::text::Lang;
 
@@ -42,7 +42,7 @@ fn read_scenario(figure: &Figure, resolver: &Resolver, problems: &mut Vec<Proble
     };
 
     let bytes = resolver.read_src(src, problems)?;
-    if let Err(error) = input::check_encoding(&bytes) {
+    if let Err(error) = check_encoding(&bytes) {
         let message = format!("`{}`: {error}", urls::display(src));
         return Err(Problem::new(ProblemKind::Invalid, message).in_attribute("src"));
     }
@@ -95,7 +95,7 @@ pub(super) fn check_application(text: &str, get_attribute: &dyn Fn(&str) -> Opti
             findings.extend(check_scenario(text, &scenario));
         }
         Err(error) => {
-            for source_error in source_errors(text.as_bytes(), error) {
+            for source_error in source_errors(text, error) {
                 findings.push(invalid(source_error.error));
             }
         }

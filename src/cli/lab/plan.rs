@@ -40,7 +40,7 @@ pub(super) struct Plan {
 impl Plan {
     /// Validates a scenario, and keeps only the parts that the lab runs. `source` is its text, and `label` its name in
     /// errors.
-    pub(crate) fn new(original: &Scenario, source: &[u8], label: &str, until: Option<Time>) -> Result<Self> {
+    pub(crate) fn new(original: &Scenario, source: &str, label: &str, until: Option<Time>) -> Result<Self> {
         check_features(original, source, label)?;
         check_monitors(&original.monitors, label)?;
 
@@ -81,7 +81,7 @@ impl Plan {
     }
 }
 
-fn check_features(scenario: &Scenario, source: &[u8], label: &str) -> Result<()> {
+fn check_features(scenario: &Scenario, source: &str, label: &str) -> Result<()> {
     if let Some((feature, line_number)) = find_unsupported(scenario, syntax_tree(source).as_ref()) {
         let location = line_number.map(|line| format!("line {line}: ")).unwrap_or_default();
         let message = format!("{label}: {location}the lab does not support {feature}");

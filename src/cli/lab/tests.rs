@@ -8,7 +8,7 @@ use std::{fs, thread};
 use monscope_core::experiment::Comparison;
 use monscope_core::experiment::real_run::{RealEvent, RealRun};
 use monscope_core::input::instant::Instant;
-use monscope_core::input::{Document, read};
+use monscope_core::input::{open_document, read};
 use monscope_core::mon::{Edition, MonId, Rank, Span, State, Time};
 use monscope_core::player::Player;
 use monscope_core::sim::Action;
@@ -23,8 +23,8 @@ use super::runner::{Step, Trial, slow_start_warning};
 use super::{ceph, compare, history, logs};
 
 fn try_parse_plan(text: &str) -> Result<Plan, String> {
-    let scenario = Document::open(text.as_bytes()).expect("a scenario").scenario;
-    Plan::new(&scenario, text.as_bytes(), "test", None).map_err(|error| error.to_string())
+    let scenario = open_document(text.as_bytes()).expect("a scenario").scenario;
+    Plan::new(&scenario, text, "test", None).map_err(|error| error.to_string())
 }
 
 fn parse_plan(text: &str) -> Plan {

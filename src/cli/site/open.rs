@@ -4,9 +4,8 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use monscope_core::input::Reader;
 use monscope_core::input::logs::is_log;
-use monscope_core::input::masked_copy::UNREAD_PLACEHOLDER;
+use monscope_core::input::{Reader, UNREAD_PLACEHOLDER, document_text};
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::text::Lang;
 
@@ -167,7 +166,7 @@ fn validate_documents(files: &[UserFile], lang: Lang) -> Result<()> {
     let label = input::label(&first_file.path);
     let bytes = read_contents(first_file, lang)?;
     let document = input::parse(&bytes, &label, lang)?;
-    input::print_warnings(&document, &bytes, &label, lang);
+    input::print_warnings(&document, &document_text(&bytes), &label, lang);
     if files.len() > 1 {
         output::warn(format!("opening only `{label}`: multiple inputs must be status output or logs"));
     }

@@ -7,9 +7,9 @@ use proptest::test_runner::RngSeed;
 use super::assist::{Completion, highlight};
 use super::expectations::ExpectationCheck;
 use super::*;
+use crate::arbitrary;
 use crate::mon::MonId;
 use crate::player::ExpectationStatus;
-use crate::scenario::format::round_trip_test;
 use crate::scenario::format::text::outline::TokenRole;
 use crate::scenario::format::usage::action_usages;
 use crate::scenario::gallery::GALLERY;
@@ -314,7 +314,7 @@ fn arbitrary_step() -> impl Strategy<Value = EditorStep> {
         2 => (any::<Index>(), select(&["", " ", "\n", "\"", "#", "2", "中"][..]))
             .prop_map(|(position, it)| EditorStep::ReplaceChar(position, it)),
         2 => prop_oneof![0..40_000_000_u64, Just(12_000_000)].prop_map(EditorStep::Seek),
-        4 => prop_oneof![round_trip_test::arb_action(3), Just(Action::Kill(vec![MonId(1)]))]
+        4 => prop_oneof![arbitrary::arb_action(3), Just(Action::Kill(vec![MonId(1)]))]
             .prop_map(EditorStep::ApplyAction),
         4 => select(vec![
             EditorStep::ApplyFix, EditorStep::ToggleOverlay, EditorStep::AddNote, EditorStep::Undo, EditorStep::Undo,

@@ -79,7 +79,7 @@ pub fn check_figure(
     let spec = match FigureSpec::parse(text, get_attribute, links) {
         Ok(spec) => spec,
         Err(first_error) => {
-            for source_error in source_errors(text.as_bytes(), first_error) {
+            for source_error in source_errors(text, first_error) {
                 report.findings.push(Finding::about_figure(FindingKind::Invalid, source_error.error));
             }
             report.findings.extend(check_line_breaks(text));
@@ -249,7 +249,7 @@ fn has_no_effect(action: &Action, world: &World) -> bool {
 /// Finds the false `expect` lines and probable mistakes of a scenario. `text` is empty for a built-in one.
 pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
     let is_built_in = text.trim().is_empty();
-    let tree = if is_built_in { None } else { syntax_tree(text.as_bytes()) };
+    let tree = if is_built_in { None } else { syntax_tree(text) };
 
     let mut findings = Vec::from_iter(check_line_breaks(text));
     if let Some(tree) = &tree {

@@ -1,7 +1,6 @@
 //! Parses a single document: a scenario, or status output with any surrounding text.
 
 use super::beside_status;
-use super::decode::encoding::{self, FILE_MAX};
 use super::exported_page::exported_scenario;
 use super::scenario_text::{self, ScenarioText, has_scenario_fields};
 use crate::scenario::format::read::Reader;
@@ -12,6 +11,9 @@ use crate::status_import::listing::{self, hint};
 use crate::status_import::{self, Outputs, refusal, surroundings};
 use crate::text::colors::strip_colors;
 use crate::text::{Phrase, keys, whitespace};
+
+/// The longest file that is read, in bytes.
+pub const FILE_MAX: usize = 64 << 20;
 
 /// A parsed input document: a scenario, either written by the user or derived from Ceph's status output.
 pub struct Document {
@@ -27,16 +29,6 @@ impl Document {
 
     pub const fn is_status(&self) -> bool {
         !self.status_outputs.is_empty()
-    }
-
-    /// Decodes and parses a file's contents: UTF-8, or UTF-16 with a byte order mark.
-    pub fn open(bytes: &[u8]) -> Result<Self, DocError> {
-        let encoding::Decoded { text, encoding_error } = encoding::decode(bytes)?;
-        match (parse_document(&text), encoding_error) {
-            (Ok(document), Some(error)) if !document.is_status() => Err(error),
-            (Err(_), Some(error)) if resembles_scenario(&text) => Err(error),
-            (result, _) => result,
-        }
     }
 }
 
@@ -132,7 +124,7 @@ pub fn read_object(object: &Value) -> Result<Scenario, DocError> {
 }
 
 /// Parses a document where a scenario is expected.
-pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
+pub fn parse_document(text: &str) -> Result<Document, DocError> {
     without_quoting_keys(text, |text| {
         let (found_scenario, status_outputs) = find_or_derive_scenario(text);
         if let Some(error) = mixed_input_error(text, &found_scenario, &status_outputs) {

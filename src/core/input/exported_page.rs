@@ -13,7 +13,7 @@ const OPAQUE_ELEMENTS: [&str; 10] =
     ["iframe", "noembed", "noframes", "noscript", "script", "style", "template", "textarea", "title", "xmp"];
 
 /// Quoted values are cut off when a tag has this length, because `srcdoc` can have a whole page.
-const MAX_TAG_BYTES: usize = 4_096;
+pub const MAX_TAG_BYTES: usize = 4_096;
 
 /// Returns the scenario's text, or `None` if `html` is not an exported web page.
 pub fn exported_scenario(html: &str) -> Option<Result<String, DocError>> {
@@ -29,7 +29,7 @@ pub fn exported_scenario(html: &str) -> Option<Result<String, DocError>> {
 
 /// Finds the scenario in a file that is read line by line.
 #[derive(Default)]
-pub(super) struct ExportedPageFilter {
+pub struct ExportedPageFilter {
     /// Whether the first line that is not blank starts with `<`. `None` until that line is read.
     is_markup: Option<bool>,
     scanner: Scanner,
@@ -37,7 +37,7 @@ pub(super) struct ExportedPageFilter {
 
 impl ExportedPageFilter {
     /// Whether this line has the scenario, or the application that follows it.
-    pub(crate) fn should_skip(&mut self, line: &[u8]) -> bool {
+    pub fn should_skip(&mut self, line: &[u8]) -> bool {
         if self.is_markup.is_none() {
             self.is_markup = line.trim_ascii_start().first().map(|byte| *byte == b'<');
         }
@@ -202,101 +202,4 @@ impl StartTag {
 fn find_end_tag(text: &str, name: &str) -> Option<usize> {
     let starts_with_name = |rest: &str| rest.get(..name.len()).is_some_and(|word| word.eq_ignore_ascii_case(name));
     text.match_indices("</").map(|(index, _)| index).find(|index| starts_with_name(&text[index + 2..]))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{ExportedPageFilter, MAX_TAG_BYTES, exported_scenario};
-    use crate::input::document::Document;
-    use crate::input::{Reader, read};
-    use crate::scenario::Scenario;
-    use crate::scenario::syntax::{DocError, Position};
-    use crate::text::Phrase;
-
-    fn page(version: &str, content: &str) -> String {
-        format!(
-            "<!doctype html>\n<title>kill 1</title>\n<script type=\"text/plain\" id=\"monscope-content\" \
-             data-version=\"{version}\" data-start=\"notes=wait&amp;src=scenario.txt\">{content}</script>\n\
-             <pre>\nmonitors 7\n</pre>\n"
-        )
-    }
-
-    /// Reads `html` as a string, as a whole file and as a stream, which must agree.
-    fn read_in_every_way(html: &str) -> Result<Scenario, DocError> {
-        let mut reader = Reader::default();
-        html.as_bytes().chunks(7).for_each(|chunk| reader.feed(chunk));
-        for document in [Document::open(html.as_bytes()), reader.into_reading().cluster] {
-            assert_eq!(document.map(|document| document.scenario), read(html));
-        }
-        read(html)
-    }
-
-    #[test]
-    fn an_exported_page_gives_its_scenario() {
-        let html = page("1", "title%20%E9%80%89%20%3Cb%3E%0Amonitors%203%0A");
-        let minified = html.replace(['"', '\n'], "");
-        for html in [format!("\u{feff}{}", html.replace('\n', "\r\n")), minified, html] {
-            assert_eq!(read_in_every_way(&html), read("title 选 <b>\nmonitors 3"));
-        }
-    }
-
-    #[test]
-    fn a_reformatted_page_is_still_an_export() {
-        let html = page("1", "monitors%203");
-        for (original, replacement) in [
-            ("\" ", "\"\n      "),
-            ("\">", "\"\n    >"),
-            ("monitors%203", "\n      monitors%203\n    "),
-            ("=\"", " =\n\""),
-            ("\"", "'"),
-            ("script", "SCRIPT"),
-            (" id=", " ID="),
-            ("</script>", "</script\n>"),
-            ("type=\"text/plain\"", "title=\"a > b\""),
-            ("<title>", "<!-->\n<!-- a\n<style> --><style>a > b { content: '<!--' }\n</style>< <title>"),
-        ] {
-            let reformatted = html.replace(original, replacement);
-            assert_eq!(read_in_every_way(&reformatted), read("monitors 3"), "{reformatted}");
-        }
-    }
-
-    #[test]
-    fn a_page_that_only_quotes_an_export_is_not_one() {
-        let element = "<script id=\"monscope-content\" data-version=\"1\">monitors%205</script>";
-        let padding = "<p>\n".repeat(MAX_TAG_BYTES);
-        for quotation in [
-            format!("<iframe srcdoc='{element}'></iframe>"),
-            format!("<iframe\nsrcdoc = '{padding}{element}' title='>{element}'></iframe>"),
-            format!("<!--\n{element}\n-->"),
-            format!("<textarea>{element}</textarea>"),
-            format!("<template>\n{element}</template>"),
-            format!("<script>const page = `{}`;</script>", element.replace("</", "<\\/")),
-        ] {
-            let html = format!("<!doctype html>\n{quotation}\n");
-            let mut filter = ExportedPageFilter::default();
-            assert!(!html.lines().any(|line| filter.should_skip(line.as_bytes())), "{quotation}");
-            assert_eq!(exported_scenario(&html), None, "{quotation}");
-            assert_eq!(read_in_every_way(&(html + &page("1", "monitors%203"))), read("monitors 3"), "{quotation}");
-        }
-    }
-
-    #[test]
-    fn an_unreadable_page_gets_its_own_error() {
-        let whole = page("1", "monitors%203");
-        for (html, phrase) in [
-            (page("2", "another format"), Phrase::ExportedLater),
-            (page("1", ""), Phrase::ExportedEmpty),
-            (page("1", "monitors%2"), Phrase::ExportedDamaged),
-            (page("", "monitors%203"), Phrase::ExportedDamaged),
-            (whole[..whole.find("</script").expect("an end tag")].to_owned(), Phrase::ExportedDamaged),
-        ] {
-            assert_eq!(read_in_every_way(&html), Err(DocError::new(Position::NOWHERE, phrase)), "{html}");
-        }
-    }
-
-    #[test]
-    fn a_scenario_may_quote_the_markup() {
-        let text = "monitors 3\n# <script id=monscope-content data-version=1>monitors%205</script>\n";
-        assert_eq!(read_in_every_way(text), read("monitors 3"));
-    }
 }

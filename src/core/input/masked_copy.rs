@@ -5,7 +5,7 @@ use std::io::Write;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-use super::decode::Problem;
+use super::decode::{Problem, UNREAD_PLACEHOLDER};
 use super::logs::parse::commands::{self, Command};
 use super::logs::parse::parser::{first_record_length, has_timestamp};
 use crate::text::Phrase;
@@ -18,8 +18,6 @@ const MAX_WRAPPED_LINES: usize = 20;
 
 /// The contents that replace an image. An empty file would look like a command that got no response.
 const IMAGE_PLACEHOLDER: &[u8] = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR";
-/// Stands for a file or folder that could not be read, so that a diagnosis of the copy also lacks it.
-pub const UNREAD_PLACEHOLDER: &[u8] = b"\x01\x02\x03\x04";
 
 /// The name and the contents of each file.
 pub(crate) type MaskedFiles = Vec<(String, Vec<u8>)>;

@@ -7,6 +7,7 @@ use super::logs::{Run, TimeDefaults, Window};
 use super::masked_copy::{MaskedCopy, MaskedFiles};
 use super::observation::Evidence;
 use super::scenario_text::is_lone_sentence;
+use crate::input::open_document;
 use crate::scenario::limits::DOCUMENT_MAX;
 use crate::scenario::syntax::DocError;
 
@@ -31,14 +32,12 @@ pub struct Reading {
     pub problems: Vec<(String, DocError)>,
 }
 
-impl Document {
-    /// Returns the evidence in this document's source file, given the file's `name` and `bytes`.
-    pub fn evidence(&self, name: &str, bytes: &[u8]) -> Evidence {
-        if self.is_status() { read_evidence(name, bytes) } else { Evidence::of_scenario(&self.scenario) }
+/// Returns the evidence in the file that `document` was read from, given the file's `name` and `bytes`.
+pub fn document_evidence(document: &Document, name: &str, bytes: &[u8]) -> Evidence {
+    if !document.is_status() {
+        return Evidence::of_scenario(&document.scenario);
     }
-}
 
-fn read_evidence(name: &str, bytes: &[u8]) -> Evidence {
     let mut reader = Reader::default();
     reader.begin(name);
     reader.feed(bytes);
@@ -146,7 +145,7 @@ fn reread_scenario(reading: &mut Reading, bytes: &[u8]) {
         return;
     }
 
-    match Document::open(bytes) {
+    match open_document(bytes) {
         Ok(document) if !document.is_status() && !is_lone_sentence(&String::from_utf8_lossy(bytes)) => {
             reading.cluster = Ok(document);
         }

@@ -1,7 +1,6 @@
 //! Collects the errors and warnings of a scenario file.
 
 use super::beside_status::ignored_lines_warning;
-use super::decode::encoding;
 use super::document::{Document, mask_secret_keys};
 use super::scenario_text::ScenarioText;
 use crate::scenario;
@@ -17,41 +16,40 @@ pub struct SourceError {
     pub line: Option<String>,
 }
 
-/// Lists all errors of a file that [`Document::open`](super::Document::open) rejected with `first_error`.
+/// Lists all errors of a file that [`parse_document`](super::parse_document) rejected with `first_error`.
 ///
 /// The file is parsed again as a scenario. If that does not reproduce `first_error`, its position may refer to other
 /// text, so no line is quoted.
-pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
-    let text = encoding::decode(bytes).map(|file| file.text).unwrap_or_default();
-    let text = mask_secret_keys(&text).unwrap_or(text);
-    let scenario_text = ScenarioText::new(&text);
+pub fn source_errors(text: &str, first_error: DocError) -> Vec<SourceError> {
+    let masked = mask_secret_keys(text);
+    let text = masked.as_deref().unwrap_or(text);
+    let scenario_text = ScenarioText::new(text);
 
     let is_beside_status =
         [Phrase::DocBesideStatus, Phrase::DocAfterStatus].iter().any(|phrase| first_error.message.contains(*phrase));
     let errors = if is_beside_status {
         vec![first_error]
     } else if scenario_text.parse().is_err_and(|error| error == first_error)
-        || scenario::parse(&text).is_err_and(|error| error == first_error)
+        || scenario::parse(text).is_err_and(|error| error == first_error)
     {
         with_other_errors(first_error, &scenario_text.text)
     } else {
         return vec![SourceError { error: first_error, line: None }];
     };
 
-    quote_lines(errors, &text)
+    quote_lines(errors, text)
 }
 
 /// Lists the errors that do not keep a scenario from opening, such as those in the answer key of a lesson.
-pub fn line_errors(bytes: &[u8], document: &Document) -> Vec<SourceError> {
+pub fn line_errors(text: &str, document: &Document) -> Vec<SourceError> {
     if document.scenario.questions.is_empty() && document.scenario.expects.is_empty() {
         return Vec::new();
     }
-    let Some(tree) = syntax_tree(bytes) else { return Vec::new() };
+    let Some(tree) = syntax_tree(text) else { return Vec::new() };
 
     let mistakes = line_mistakes(&document.scenario, &tree).into_iter().filter(|mistake| mistake.is_error);
     let errors = mistakes.map(|mistake| DocError::new(mistake.at, mistake.message)).collect();
-    let text = encoding::decode(bytes).map(|file| file.text).unwrap_or_default();
-    quote_lines(errors, &mask_secret_keys(&text).unwrap_or(text))
+    quote_lines(errors, mask_secret_keys(text).as_deref().unwrap_or(text))
 }
 
 fn quote_lines(errors: Vec<DocError>, text: &str) -> Vec<SourceError> {
@@ -72,15 +70,14 @@ fn with_other_errors(first_error: DocError, text: &str) -> Vec<DocError> {
 }
 
 /// Lists the warnings for the author of the file that `document` was read from.
-pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<LocalizedText> {
+pub fn source_warnings(text: &str, document: &Document) -> Vec<LocalizedText> {
     let mut warnings = document.scenario.remarks();
     if document.is_status() {
-        let text = encoding::decode(bytes).map(|file| file.text).unwrap_or_default();
-        warnings.extend(ignored_lines_warning(&text, &document.status_outputs));
+        warnings.extend(ignored_lines_warning(text, &document.status_outputs));
         return warnings;
     }
 
-    if let Some(tree) = syntax_tree(bytes) {
+    if let Some(tree) = syntax_tree(text) {
         warnings.extend(all_warnings(&document.scenario, &tree));
         warnings.extend(line_mistakes(&document.scenario, &tree).into_iter().map(|mistake| mistake.message));
     }
@@ -88,7 +85,7 @@ pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<LocalizedText> 
 }
 
 /// The syntax tree of a valid scenario file, which has the line number of each value.
-pub fn syntax_tree(bytes: &[u8]) -> Option<Value> {
-    let text = ScenarioText::new(&encoding::decode(bytes).ok()?.text).text;
+pub fn syntax_tree(text: &str) -> Option<Value> {
+    let text = ScenarioText::new(text).text;
     scenario::format::text::parse(&text).or_else(|_| json::parse(&text)).ok()
 }

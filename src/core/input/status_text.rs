@@ -2,7 +2,7 @@
 
 use memchr::memmem;
 
-use super::decode::encoding::FILE_MAX;
+use super::FILE_MAX;
 use crate::scenario::limits::DOCUMENT_MAX;
 use crate::status_import::{Outputs, surroundings};
 

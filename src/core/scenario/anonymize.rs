@@ -257,8 +257,8 @@ mod tests {
     use proptest::test_runner::RngSeed;
 
     use super::default_name;
+    use crate::arbitrary::scenario;
     use crate::scenario::format::keywords::IMPORT_COMMANDS;
-    use crate::scenario::format::round_trip_test::scenario;
     use crate::scenario::parse;
 
     proptest! {

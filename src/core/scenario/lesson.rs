@@ -8,7 +8,7 @@ use crate::sim::Action;
 use crate::text::Lang;
 
 /// The translations of one text, keyed by language tag, such as `zh`.
-pub(crate) type Translations = BTreeMap<String, String>;
+pub type Translations = BTreeMap<String, String>;
 
 named! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ named! {
 
 /// Constraints on the actions with which the learner may solve a task. The strings are [`Action::name`] values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct TaskRules {
+pub struct TaskRules {
     pub(crate) forbid: Vec<&'static str>,
     /// The allowed actions. If empty, any action that is not forbidden is allowed.
     pub(crate) only: Vec<&'static str>,

@@ -38,7 +38,7 @@ const HOUR_US: u64 = 3_600_000_000;
 
 /// Returns the multiplier that converts an option's written value to its stored value, such as seconds to microseconds.
 /// Also returns the inclusive range of stored values.
-pub(crate) const fn option_scale_and_range(unit: Unit) -> (u32, (u64, u64)) {
+pub const fn option_scale_and_range(unit: Unit) -> (u32, (u64, u64)) {
     match unit {
         Unit::Seconds => (1_000_000, OPTION_SPAN),
         Unit::Factor => (1_000, OPTION_FACTOR),

@@ -13,7 +13,7 @@ mod ceph_limits;
 pub mod format;
 pub mod gallery;
 mod hide;
-pub(crate) mod lesson;
+pub mod lesson;
 pub mod limits;
 pub mod links;
 pub mod mistakes;

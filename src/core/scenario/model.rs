@@ -148,10 +148,10 @@ pub struct Scripted {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Every {
     /// The interval between repetitions; never zero.
-    pub(crate) period: Span,
-    pub(crate) from: Time,
+    pub period: Span,
+    pub from: Time,
     /// The latest time at which a repetition can start. Its `then` actions may run later.
-    pub(crate) to: Time,
+    pub to: Time,
     pub action: Action,
     pub then: Vec<Then>,
 }
@@ -160,7 +160,7 @@ pub struct Every {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Then {
     /// The delay after the previous action.
-    pub(crate) after: Span,
+    pub after: Span,
     pub action: Action,
 }
 
@@ -273,28 +273,28 @@ pub enum Condition {
 pub struct Question {
     pub at: Time,
     /// The key under which the learner's progress is saved, so that progress survives a rewording of the question.
-    pub(crate) id: Option<String>,
+    pub id: Option<String>,
     /// The explicit kind. If `None`, the kind is inferred from the answers.
-    pub(crate) kind: Option<QuestionKind>,
+    pub kind: Option<QuestionKind>,
     pub prompt: String,
-    pub(crate) translations: Translations,
+    pub translations: Translations,
     pub answers: Vec<Answer>,
     /// The time from which the *Replay* button replays the run, just before the event that decides the answer.
     /// Defaults to the time of the question.
-    pub(crate) replay: Option<Time>,
-    pub(crate) rules: TaskRules,
+    pub replay: Option<Time>,
+    pub rules: TaskRules,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
     pub text: String,
-    pub(crate) text_translations: Translations,
+    pub text_translations: Translations,
     pub is_correct: bool,
     /// The explanation shown when this answer is chosen.
     pub explanation: Option<String>,
-    pub(crate) explanation_translations: Translations,
+    pub explanation_translations: Translations,
     /// The actions to apply if this answer is chosen, sorted by time. All are later than the question.
-    pub(crate) script: Vec<Scripted>,
+    pub script: Vec<Scripted>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -123,12 +123,12 @@ impl MonSpec {
 }
 
 /// Returns the default name for a monitor index: `a` to `z`, then `aa`, `ab`, ….
-pub(crate) fn default_name(index: usize) -> String {
+pub fn default_name(index: usize) -> String {
     let letter = char::from(b'a' + (index % 26) as u8);
     if index < 26 { String::from(letter) } else { String::from_iter(['a', letter]) }
 }
 
 /// Returns the default address for a monitor index, starting at `10.0.0.1:6789`.
-pub(crate) fn default_addr(index: usize) -> String {
+pub fn default_addr(index: usize) -> String {
     format!("10.0.0.{}:6789", index + 1)
 }

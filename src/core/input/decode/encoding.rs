@@ -3,18 +3,32 @@
 use super::format::unsupported_message;
 use super::lines::LineSplitter;
 use super::{Decoder, Problem, Sink};
+use crate::input::document::resembles_scenario;
 use crate::input::exported_page::exported_scenario;
+use crate::input::{Document, FILE_MAX, parse_document};
 use crate::scenario::syntax::{DocError, Position};
 use crate::text::Phrase;
-
-/// The longest file that is read, in bytes.
-pub const FILE_MAX: usize = 64 << 20;
 
 #[derive(Debug, PartialEq)]
 pub(crate) struct Decoded {
     pub(crate) text: String,
     /// Names the first line with invalid bytes. Ceph's output is read despite them, but a scenario must be refused.
     pub(crate) encoding_error: Option<DocError>,
+}
+
+/// Decodes and parses a file's contents: UTF-8, or UTF-16 with a byte order mark.
+pub fn open_document(bytes: &[u8]) -> Result<Document, DocError> {
+    let Decoded { text, encoding_error } = decode(bytes)?;
+    match (parse_document(&text), encoding_error) {
+        (Ok(document), Some(error)) if !document.is_status() => Err(error),
+        (Err(_), Some(error)) if resembles_scenario(&text) => Err(error),
+        (result, _) => result,
+    }
+}
+
+/// Returns the text that [`open_document`] parses, or an empty one if the file cannot be decoded.
+pub fn document_text(bytes: &[u8]) -> String {
+    decode(bytes).map(|file| file.text).unwrap_or_default()
 }
 
 /// Returns the text with `\n` line breaks. The text files of an archive are concatenated. An exported web

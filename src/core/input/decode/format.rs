@@ -4,8 +4,8 @@ use encoding_rs::Encoding;
 use infer::MatcherType;
 use memchr::memmem;
 
+use super::UNREAD_PLACEHOLDER;
 use super::archive::is_tar;
-use crate::input::masked_copy::UNREAD_PLACEHOLDER;
 use crate::text::{LocalizedText, Phrase};
 
 /// The number of leading bytes used to detect a format. It must be enough for a whole binary monmap.

@@ -6,8 +6,8 @@ use std::borrow::Cow;
 use encoding_rs::{DecoderResult, UTF_8};
 use memchr::{memchr, memchr3};
 
-use super::encoding::FILE_MAX;
 use super::{Sink, json_records};
+use crate::input::FILE_MAX;
 use crate::text::colors::{self, ESCAPE};
 use crate::text::{Phrase, keys};
 

@@ -21,6 +21,9 @@ use crate::text::{LocalizedText, Phrase};
 /// that contains itself.
 const MAX_NESTING: u8 = 6;
 
+/// Stands for a file or folder that could not be read, so that a diagnosis of the copy also lacks it.
+pub const UNREAD_PLACEHOLDER: &[u8] = b"\x01\x02\x03\x04";
+
 /// Receives decoded text line by line, between `begin` and `end` calls for each file. An archive yields several files.
 pub(super) trait Sink {
     /// Whether lines keep their colors, no-break spaces and secret keys, because they may be the text of a scenario.
@@ -103,7 +106,7 @@ impl Decoder {
     pub(super) fn is_unsupported(&self) -> bool {
         match &self.state {
             // A log can start with many zero bytes, so give up only if they exceed the size limit.
-            DecoderState::Text(splitter) => splitter.all_zero_len().is_some_and(|len| len > encoding::FILE_MAX),
+            DecoderState::Text(splitter) => splitter.all_zero_len().is_some_and(|len| len > crate::input::FILE_MAX),
             DecoderState::Gzip(_, inner) => inner.is_unsupported(),
             DecoderState::Unsupported(_) => true,
             DecoderState::Detecting(_) | DecoderState::Archive(_) => false,

@@ -6,8 +6,9 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use tar::{Builder, EntryType, Header};
 
-use super::encoding::{FILE_MAX, decode};
+use super::encoding::decode;
 use super::{Decoder, Problem, Sink};
+use crate::input::FILE_MAX;
 use crate::text::Lang;
 
 /// A sink that records each file it receives as `<name>line|line|problem;`.

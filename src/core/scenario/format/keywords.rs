@@ -15,7 +15,7 @@ pub(crate) const MON_INTRODUCING_ACTIONS: &[&str] = &["add", "boot"];
 pub(crate) const LIST_TERMINATORS: &[&str] = &["by", "how", "then", "after"];
 
 /// The actions that require `edition modern`.
-pub(crate) const MODERN_ACTIONS: &[&str] =
+pub const MODERN_ACTIONS: &[&str] =
     &["set_strategy", "disallow", "allow", "set_new_tiebreaker", "set_location", "disable_stretch_mode"];
 
 /// The condition keywords that older documents may use as monitor names, because the first release did not reserve
@@ -52,7 +52,7 @@ pub(crate) const RESERVED_MON_FIELD_COUNT: usize = 13;
 pub(crate) const NO_FEATURES: &str = "none";
 
 /// The commands whose output can be imported as a cluster, as [`crate::scenario::Origin`] names them.
-pub(crate) const IMPORT_COMMANDS: &[&str] = &[
+pub const IMPORT_COMMANDS: &[&str] = &[
     "ceph mon dump",
     "ceph quorum_status",
     "ceph tell mon.X mon_status",
@@ -116,6 +116,6 @@ pub(super) fn spell_mon_name(name: &str) -> String {
     prefix_if_ambiguous(&escape_mon_prefix(name))
 }
 
-pub(crate) fn strip_mon_prefix(name: &str) -> &str {
+pub fn strip_mon_prefix(name: &str) -> &str {
     name.strip_prefix("mon.").unwrap_or(name)
 }

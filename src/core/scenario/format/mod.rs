@@ -1,11 +1,11 @@
 //! Parses and prints the text and JSON formats of a scenario.
 
 mod grammar;
-pub(crate) mod keywords;
+pub mod keywords;
 mod print;
 pub mod read;
 #[cfg(test)]
-pub(crate) mod round_trip_test;
+mod round_trip_test;
 #[cfg(test)]
 pub(crate) mod samples_test;
 pub mod text;

@@ -1,8 +1,8 @@
 //! Tests for parsing, validating and applying settings.
 
 use super::{DroppedParts, Kind, Scenario, Setting, SettingError, Settings, Strategy};
+use crate::arbitrary;
 use crate::mon::{MonId, Span, Time};
-use crate::scenario::format::round_trip_test;
 use crate::scenario::gallery::GALLERY;
 use proptest::prelude::{
     ProptestConfig, Strategy as PropStrategy, TestCaseError, any, prop_assert, prop_assert_eq, prop_oneof, proptest,
@@ -210,7 +210,7 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..Default::default() })]
 
     #[test]
-    fn unchanged_settings_preserve_scenario(scenario in round_trip_test::scenario()) {
+    fn unchanged_settings_preserve_scenario(scenario in arbitrary::scenario()) {
         let settings = Settings::of(&scenario);
         if let Some((applied, dropped)) = settings.apply(&scenario) {
             prop_assert_eq!(dropped, DroppedParts::default());
@@ -225,7 +225,7 @@ proptest! {
     /// Any input is either rejected, or gives a scenario that can be printed and parsed again.
     #[test]
     fn applied_settings_round_trip(
-        scenario in round_trip_test::scenario(),
+        scenario in arbitrary::scenario(),
         changes in proptest::collection::vec((any::<Index>(), arbitrary_field_text()), 0..5),
     ) {
         let mut settings = Settings::of(&scenario);

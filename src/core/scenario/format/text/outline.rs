@@ -34,7 +34,7 @@ pub enum TokenRole {
 }
 
 /// Returns the byte range and role of each word of a line, even if the line is invalid.
-pub(crate) fn highlight_tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
+pub fn highlight_tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
     let (recording, rest) = record(text);
     let byte_offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
 

@@ -1,16 +1,16 @@
 //! Random scenarios in random accepted spellings must mean the same to every entry point.
 
+use monscope_core::editor::Draft;
+use monscope_core::figure::spec::FigureSpec;
+use monscope_core::input::{Reader, open_document, read};
+use monscope_core::scenario::Scenario;
+use monscope_core::scenario::format::text::outline::{TokenRole, highlight_tokens};
+use monscope_core::scenario::links::share_link::read_valid_lines;
+use monscope_core::scenario::syntax::{DocError, Number, parse_time};
 use proptest::prelude::*;
 use proptest::test_runner::{RngSeed, TestRng};
 
-use crate::editor::Draft;
-use crate::figure::spec::FigureSpec;
-use crate::input::{Document, Reader, read};
-use crate::scenario::Scenario;
-use crate::scenario::format::round_trip_test::scenario;
-use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
-use crate::scenario::links::share_link::read_valid_lines;
-use crate::scenario::syntax::{DocError, Number, parse_time};
+use crate::arbitrary::scenario;
 
 struct Speller(TestRng);
 
@@ -122,7 +122,7 @@ fn read_figure(text: &str) -> Result<Scenario, DocError> {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: crate::test_cases::scaled(256),
+        cases: monscope_test_support::cases::scaled(256),
         failure_persistence: None,
         rng_seed: RngSeed::Fixed(1),
         ..Default::default()
@@ -132,7 +132,7 @@ proptest! {
     fn every_entry_point_reads_the_same_scenario((text, scenario) in with_spelling(scenario())) {
         let mut reader = Reader::default();
         reader.feed(text.as_bytes());
-        let open = |text: &str| Document::open(text.as_bytes()).ok().map(|document| document.scenario);
+        let open = |text: &str| open_document(text.as_bytes()).ok().map(|document| document.scenario);
         let fenced = format!("```\n{}```\n", text.replace('\r', "\n"));
         for (entry_point, found) in [
             ("API and <mon-scope>", Some(read(&text)?)),
