@@ -9,8 +9,8 @@ use std::process::Command;
 use divan::Bencher;
 use divan::counter::BytesCount;
 use flate2::read::GzDecoder;
-use monscope_core::input::Reader;
 use monscope_core::input::instant::Instant;
+use monscope_diagnosis::evidence::Reader;
 
 /// Megabytes: ten times the length takes ten times as long.
 const SIZES: &[u64] = if option_env!("BENCH_SMOKE").is_some() { &[1] } else { &[30, 300] };

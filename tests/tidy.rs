@@ -14,17 +14,24 @@ type DependencyRules = &'static [(&'static str, &'static [&'static str])];
 
 const CORE_DEPENDENCIES: DependencyRules = &[
     ("text", &[]),
-    ("shell", &["scenario"]),
     ("scenario", &["mon", "sim", "text"]),
     ("sim", &["mon"]),
-    ("input", &["mon", "scenario", "shell", "sim", "text"]),
+    ("status_import", &["mon", "scenario", "sim", "text"]),
+    ("input", &["mon", "scenario", "sim", "status_import", "text"]),
     ("experiment", &["mon", "player", "scenario", "sim", "text"]),
-    ("diagnosis", &["experiment", "input", "mon", "player", "scenario", "shell", "sim", "text"]),
     ("player", &["mon", "scenario", "sim", "text"]),
     ("storage", &["lesson"]),
     ("editor", &["input", "mon", "player", "scenario", "sim", "storage", "text"]),
     ("lesson", &["mon", "player", "scenario", "sim", "text"]),
-    ("share", &["editor", "figure", "lesson", "mon", "page_url", "player", "scenario", "shell", "sim", "text"]),
+    ("share", &["editor", "figure", "lesson", "mon", "page_url", "player", "scenario", "sim", "text"]),
+];
+
+const DIAGNOSIS_DEPENDENCIES: DependencyRules = &[
+    ("shell", &[]),
+    ("files", &[]),
+    ("evidence", &["files", "shell"]),
+    ("findings", &["evidence", "shell"]),
+    ("report", &["evidence", "findings", "shell"]),
 ];
 
 const PAGE_DEPENDENCIES: DependencyRules = &[
@@ -198,6 +205,7 @@ fn module_references_are_found_in_paths_and_use_groups() {
 #[test]
 fn module_dependencies_follow_the_layers_and_have_no_cycles() {
     check_dependencies(&dependencies("src/core/", "crate::"), CORE_DEPENDENCIES);
+    check_dependencies(&dependencies("src/diagnosis/", "crate::"), DIAGNOSIS_DEPENDENCIES);
     check_dependencies(&dependencies("src/page/", "crate::page::"), PAGE_DEPENDENCIES);
 }
 
@@ -224,10 +232,10 @@ fn check_dependencies(dependencies: &BTreeMap<(String, String), String>, rules: 
 }
 
 #[test]
-fn the_monitor_and_the_core_depend_on_no_web_crate() {
+fn the_monitor_the_core_and_the_diagnosis_depend_on_no_web_crate() {
     let files = files();
     let mut errors = Vec::new();
-    for root in ["src/mon/", "src/core/"] {
+    for root in ["src/mon/", "src/core/", "src/diagnosis/"] {
         let manifest = read(&format!("{root}Cargo.toml"));
         for name in WEB_CRATES {
             if manifest.lines().any(|line| line.trim_start().starts_with(name)) {

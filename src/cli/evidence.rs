@@ -4,8 +4,8 @@ use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
 use monscope_core::input::instant::Instant;
-use monscope_core::input::logs::{TimeDefaults, Window};
-use monscope_core::input::{Reader, Reading};
+use monscope_diagnosis::evidence::logs::{TimeDefaults, Window};
+use monscope_diagnosis::evidence::{Reader, Reading};
 
 use crate::error::Error;
 use crate::input::{self, Paths, Unread};

@@ -5,13 +5,15 @@ use std::fs::{self, File};
 use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
-use monscope_core::input::anonymize::HIDDEN_VALUE;
-use monscope_core::input::observation::Evidence;
 use monscope_core::input::source_errors::{line_errors, source_errors, source_warnings};
-use monscope_core::input::{Document, FILE_MAX, document_evidence, document_text, logs, open_document};
+use monscope_core::input::{Document, FILE_MAX};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, Entry, GALLERY};
 use monscope_core::text::{Lang, Phrase};
+use monscope_diagnosis::evidence::anonymize::HIDDEN_VALUE;
+use monscope_diagnosis::evidence::observation::Evidence;
+use monscope_diagnosis::evidence::{document_evidence, logs};
+use monscope_diagnosis::files::{document_text, open_document};
 
 use crate::error::{Error, Result};
 use crate::output;

@@ -2,10 +2,11 @@
 
 use std::io;
 
-use monscope_core::diagnosis::render::text::{LineRole, ReportLine};
-use monscope_core::diagnosis::{self, Severity};
-use monscope_core::shell::{Install, Method};
 use monscope_core::text::{Lang, Phrase};
+use monscope_diagnosis::findings::Severity;
+use monscope_diagnosis::report;
+use monscope_diagnosis::report::render::text::{LineRole, ReportLine};
+use monscope_diagnosis::shell::{Install, Method};
 use terminal_size::{Height, Width, terminal_size_of};
 use textwrap::core::Word;
 use textwrap::{Options, WordSeparator, WordSplitter};
@@ -23,7 +24,7 @@ const NO_BREAK_AFTER: &str = "（“";
 /// The characters that must not begin a wrapped line.
 const NO_BREAK_BEFORE: &str = " ，。、：；？！）”";
 
-pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
+pub(crate) fn print(report: &report::Report, lang: Lang) -> Result<()> {
     let columns = wrap_width(terminal_size_of(io::stdout()));
     let mut out = Report::default();
     for line in report.text_lines(lang) {
@@ -117,10 +118,11 @@ fn can_break_between(previous: char, next: char) -> bool {
 mod tests {
     use std::path::Path;
 
-    use monscope_core::diagnosis::full_reports;
-    use monscope_core::input::Reader;
-    use monscope_core::input::logs::Window;
-    use monscope_core::input::warnings::file_warnings;
+    use monscope_diagnosis::evidence::Reader;
+    use monscope_diagnosis::evidence::logs::Window;
+    use monscope_diagnosis::evidence::warnings::file_warnings;
+    use monscope_diagnosis::findings;
+    use monscope_diagnosis::report::full_reports;
 
     use super::*;
 
@@ -131,7 +133,7 @@ mod tests {
         for path in folders.into_iter().flatten().flatten().map(|entry| entry.path()) {
             let input = crate::evidence::load(&[path], None, Window::default(), crate::input::Paths::Shown).input;
             for lang in [Lang::En, Lang::Zh] {
-                let options = diagnosis::Options::new(&input.evidence, lang);
+                let options = findings::Options::new(&input.evidence, lang);
                 let [report] = full_reports(&input, &options, [options.install.method]);
                 for columns in [None, Some(MIN_COLUMNS), Some(80)] {
                     let text: String =

@@ -4,14 +4,15 @@ use std::io::{self, BufRead, IsTerminal};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use monscope_core::diagnosis::{Options, QuorumState, Report, full_reports};
-use monscope_core::input::Reading;
-use monscope_core::input::anonymize::format_name_mapping;
 use monscope_core::input::instant::Instant;
-use monscope_core::input::logs::Window;
-use monscope_core::input::warnings::file_warnings;
-use monscope_core::shell::Method;
 use monscope_core::text::{Lang, Phrase};
+use monscope_diagnosis::evidence::Reading;
+use monscope_diagnosis::evidence::anonymize::format_name_mapping;
+use monscope_diagnosis::evidence::logs::Window;
+use monscope_diagnosis::evidence::warnings::file_warnings;
+use monscope_diagnosis::findings::{Options, QuorumState};
+use monscope_diagnosis::report::{Report, full_reports};
+use monscope_diagnosis::shell::Method;
 
 use crate::error::{Error, Result};
 use crate::evidence::{self, LoadedEvidence};

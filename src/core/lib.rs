@@ -61,8 +61,6 @@
 
 // Dependencies between these modules point one way. See docs/architecture.md for their order.
 #[doc(hidden)]
-pub mod diagnosis;
-#[doc(hidden)]
 pub mod editor;
 #[doc(hidden)]
 pub mod experiment;
@@ -80,8 +78,6 @@ pub mod player;
 pub mod scenario;
 #[doc(hidden)]
 pub mod share;
-#[doc(hidden)]
-pub mod shell;
 #[doc(hidden)]
 pub mod sim;
 #[doc(hidden)]

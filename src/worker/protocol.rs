@@ -1,11 +1,11 @@
 //! The messages between the page and its web worker. The worker is stateless, so each request is self-contained.
 //!
-//! The page includes this file too. The worker cannot import it from the page's library, whose exports it would inherit.
+//! The page includes this file too. If the worker imported it from the page's library, it would get the page's exports.
 
 use monscope_core::experiment::{SearchSpec, SweepSpec, Tally};
 use monscope_core::mon::Time;
 use monscope_core::page_url::Symptom;
-use monscope_core::view::case::Outcome;
+use monscope_diagnosis::troubleshoot::Outcome;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -1,10 +1,11 @@
 //! Every output format renders the same report.
 
-use monscope_core::diagnosis::render::text::ReportLine;
-use monscope_core::diagnosis::{Options, QuorumState, Report, full_reports};
-use monscope_core::input::Reading;
-use monscope_core::shell::Method;
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::Reading;
+use monscope_diagnosis::findings::{Options, QuorumState};
+use monscope_diagnosis::report::render::text::ReportLine;
+use monscope_diagnosis::report::{Report, full_reports};
+use monscope_diagnosis::shell::Method;
 use serde_json::Value;
 
 use super::page::build_case;

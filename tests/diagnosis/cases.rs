@@ -1,9 +1,10 @@
 //! Tests with problem reports as users post them. Names, addresses and dates are invented.
 
-use monscope_core::diagnosis::{QuorumState, Report};
 use monscope_core::input::instant::Instant;
-use monscope_core::input::logs::Window;
-use monscope_core::shell::Method;
+use monscope_diagnosis::evidence::logs::Window;
+use monscope_diagnosis::findings::QuorumState;
+use monscope_diagnosis::report::Report;
+use monscope_diagnosis::shell::Method;
 
 use super::page::build_case;
 use super::{commands, diagnose_files, faults_in, fixture_path, load, load_text, pasted, read_in_window};
@@ -154,7 +155,7 @@ fn daily_stops_are_one_finding_with_count_period_and_dates() {
 
     let window = Window { since: Instant::parse(&when.last[..10], 0), until: None };
     let evidence = read_in_window(&files, window).evidence;
-    let last_day = monscope_core::diagnosis::diagnose(&evidence, &Default::default());
+    let last_day = monscope_diagnosis::report::diagnose(&evidence, &Default::default());
     assert_eq!(faults_in(&last_day), ["interruption e"]);
 }
 

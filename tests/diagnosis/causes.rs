@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use monscope_core::diagnosis::{self, Finding, Options, Severity};
 use monscope_core::text::Lang;
+use monscope_diagnosis::findings::{Cause, Finding, Options, Severity};
+use monscope_diagnosis::report::diagnose;
 
 use super::{File, diagnose_files, load, read};
 
@@ -64,7 +65,7 @@ fn each_fixture_gives_exactly_its_findings() {
 fn every_cause_has_a_fixture_and_is_documented() {
     let tested: BTreeSet<&str> =
         fixtures().flat_map(|(expected, _)| expected).filter_map(|it| it.split(' ').next()).collect();
-    let ids = diagnosis::Cause::ALL.map(diagnosis::Cause::id);
+    let ids = Cause::ALL.map(Cause::id);
     assert_eq!(tested, ids.into());
     let manual = include_str!("../../docs/diagnosis.md");
     let missing: Vec<&str> = ids.into_iter().filter(|cause| !manual.contains(&format!("`{cause}`"))).collect();
@@ -76,7 +77,7 @@ fn findings_are_complete_and_read_only_steps_come_first() {
     for (_, files) in fixtures() {
         let evidence = read(&files).evidence;
         for lang in Lang::ALL {
-            for finding in diagnosis::diagnose(&evidence, &Options::new(&evidence, *lang)).findings {
+            for finding in diagnose(&evidence, &Options::new(&evidence, *lang)).findings {
                 assert!(!finding.evidence.is_empty() && !finding.title.contains("  "), "{finding:?}");
                 assert!(finding.monitors.iter().all(|name| finding.title.contains(name.as_str())), "{finding:?}");
                 assert!(finding.next.is_sorted_by_key(|step| step.changes_cluster), "{finding:?}");

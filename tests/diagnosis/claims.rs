@@ -1,9 +1,10 @@
 //! Tests that a report claims neither health nor a specific fault without evidence.
 
-use monscope_core::diagnosis::{Options, QuorumState, Report, diagnose};
-use monscope_core::shell::Method;
 use monscope_core::text::Lang;
-use monscope_core::view::case::Outcome;
+use monscope_diagnosis::findings::{Options, QuorumState};
+use monscope_diagnosis::report::{Report, diagnose};
+use monscope_diagnosis::shell::Method;
+use monscope_diagnosis::troubleshoot::Outcome;
 
 use super::page::{build_case, run_session};
 use super::{File, commands, diagnose_files, faults_in, load, load_text, pasted, read};

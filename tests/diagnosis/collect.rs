@@ -13,8 +13,8 @@ use std::time::{Duration, UNIX_EPOCH};
 use std::{env, fs};
 
 use flate2::write::GzEncoder;
-use monscope_core::shell::{Install, Method};
 use monscope_core::text::Lang;
+use monscope_diagnosis::shell::{Install, Method};
 
 use super::{File, diagnose_files, faults_in, fixture_path, load, pasted, read};
 

@@ -1,6 +1,7 @@
 //! Tests that findings quote the details of Ceph's errors, such as the errno or signal, and suggest matching steps.
 
-use monscope_core::diagnosis::{Options, diagnose};
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::diagnose;
 
 use super::agreement::text_report;
 use super::{File, commands, diagnose_files, faults_in, load, load_text, pasted, read};

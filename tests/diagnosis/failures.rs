@@ -1,8 +1,9 @@
 //! A monitor's failure beside a healthy status: which of them describes the monitor now.
 
-use monscope_core::diagnosis::{Options, QuorumState, Report, Severity, diagnose};
-use monscope_core::shell::Method;
 use monscope_core::text::Lang;
+use monscope_diagnosis::findings::{Options, QuorumState, Severity};
+use monscope_diagnosis::report::{Report, diagnose};
+use monscope_diagnosis::shell::Method;
 
 use super::laws::is_all_clear;
 use super::{File, commands, diagnose_files, faults_in, load, pasted, read};

@@ -1,6 +1,7 @@
 //! Faults injected into real monitors (Ceph 16.2.15 and 20.2.4). Each folder's `truth.json` says what was done.
 
-use monscope_core::diagnosis::{Confidence, QuorumState, Report, Severity};
+use monscope_diagnosis::findings::{Confidence, QuorumState, Severity};
+use monscope_diagnosis::report::Report;
 use serde_json::Value;
 
 use super::agreement::text_report;

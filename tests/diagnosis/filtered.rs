@@ -3,7 +3,7 @@
 use std::io::read_to_string;
 
 use flate2::read::MultiGzDecoder;
-use monscope_core::diagnosis::QuorumState;
+use monscope_diagnosis::findings::QuorumState;
 use monscope_test_support::cases::scaled;
 use serde_json::Value;
 

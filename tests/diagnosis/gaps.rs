@@ -3,11 +3,12 @@
 use std::io::Write;
 
 use flate2::write::GzEncoder;
-use monscope_core::diagnosis::{Options, QuorumState, Report, diagnose};
-use monscope_core::input::logs::TimeDefaults;
-use monscope_core::shell::Method;
 use monscope_core::text::Lang;
-use monscope_core::view::case::{Outcome, Session};
+use monscope_diagnosis::evidence::logs::TimeDefaults;
+use monscope_diagnosis::findings::{Options, QuorumState};
+use monscope_diagnosis::report::{Report, diagnose};
+use monscope_diagnosis::shell::Method;
+use monscope_diagnosis::troubleshoot::{Outcome, Session};
 
 use super::laws::is_reassuring;
 use super::page::run_session;

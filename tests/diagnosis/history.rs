@@ -4,10 +4,11 @@ use std::fs;
 use std::io::read_to_string;
 
 use flate2::read::GzDecoder;
-use monscope_core::diagnosis::{Options, QuorumState, Report, diagnose};
-use monscope_core::input::Reading;
 use monscope_core::input::instant::Instant;
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::Reading;
+use monscope_diagnosis::findings::{Options, QuorumState};
+use monscope_diagnosis::report::{Report, diagnose};
 use serde_json::Value;
 
 use super::{File, diagnose_files, faults_in, fixture_path, load, pasted, read};

@@ -1,6 +1,7 @@
 //! Several command outputs in one paste: which of them describes the cluster now.
 
-use monscope_core::diagnosis::{QuorumState, Report};
+use monscope_diagnosis::findings::QuorumState;
+use monscope_diagnosis::report::Report;
 
 use super::laws::is_all_clear;
 use super::page::build_case;

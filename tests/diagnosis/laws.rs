@@ -12,10 +12,11 @@
 use std::{fs, io};
 
 use flate2::read::GzDecoder;
-use monscope_core::diagnosis::{Options, QuorumState, Report, Severity, diagnose};
-use monscope_core::input::anonymize::format_name_mapping;
-use monscope_core::input::observation::Evidence;
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::anonymize::format_name_mapping;
+use monscope_diagnosis::evidence::observation::Evidence;
+use monscope_diagnosis::findings::{Options, QuorumState, Severity};
+use monscope_diagnosis::report::{Report, diagnose};
 
 use super::{File, causes, diagnose_files, fixture_path, load};
 
@@ -54,7 +55,7 @@ pub(crate) fn accused_monitors(report: &Report) -> impl Iterator<Item = &String>
 /// Describes what a report concludes, with each monitor's name passed through `rename`.
 fn conclusions(report: &Report, rename: &dyn Fn(&String) -> String) -> Vec<String> {
     let names = |names: &[String]| names.iter().map(rename).collect::<Vec<_>>();
-    let describe_finding = |finding: &monscope_core::diagnosis::Finding| {
+    let describe_finding = |finding: &monscope_diagnosis::findings::Finding| {
         let mut monitors = names(&finding.monitors);
         monitors.sort();
         let steps: Vec<usize> = finding.next.iter().map(|step| step.commands.len()).collect();

@@ -2,9 +2,7 @@
 
 use std::rc::Rc;
 
-use monscope_core::diagnosis::{Options, QuorumState, diagnose};
 use monscope_core::experiment::match_imported_status;
-use monscope_core::input::observation::Evidence;
 use monscope_core::input::{self, Document};
 use monscope_core::lesson::Lesson;
 use monscope_core::player::Player;
@@ -12,9 +10,12 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::text::Lang;
-use monscope_core::view::case::recording::of_report;
 use monscope_core::view::recording::Replay;
 use monscope_core::view::{EvidenceLevel, Source};
+use monscope_diagnosis::evidence::observation::Evidence;
+use monscope_diagnosis::findings::{Options, QuorumState};
+use monscope_diagnosis::report::diagnose;
+use monscope_diagnosis::troubleshoot::recording::of_report;
 
 use super::{load, pasted, read};
 

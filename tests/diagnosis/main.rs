@@ -18,6 +18,7 @@ mod later_output;
 mod laws;
 mod links;
 mod marks;
+mod masking;
 mod mixed;
 mod model;
 mod oracle;
@@ -37,10 +38,11 @@ mod tools;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use monscope_core::diagnosis::{Options, Report, Severity, diagnose};
-use monscope_core::input::logs::{TimeDefaults, Window};
-use monscope_core::input::{Reader, Reading};
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::logs::{TimeDefaults, Window};
+use monscope_diagnosis::evidence::{Reader, Reading};
+use monscope_diagnosis::findings::{Options, Severity};
+use monscope_diagnosis::report::{Report, diagnose};
 
 /// A file's name and contents.
 type File = (String, Vec<u8>);

@@ -2,15 +2,15 @@
 
 use std::fs;
 
-use monscope_core::diagnosis::{Confidence, QuorumState, Severity};
 use monscope_core::mon::{State, Time};
-use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use monscope_core::view::EvidenceLevel;
-use monscope_core::view::case::Outcome;
 use monscope_core::view::recording::Recording;
 use monscope_core::view::stage::display::StagePicture;
 use monscope_core::view::stage::layout::{Layout, StageViewport};
+use monscope_diagnosis::findings::{Confidence, QuorumState, Severity};
+use monscope_diagnosis::shell::Method;
+use monscope_diagnosis::troubleshoot::Outcome;
 
 use super::page::{build_case, run_session};
 use super::{File, diagnose_files, fixture_path, load};

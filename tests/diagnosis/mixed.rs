@@ -3,9 +3,10 @@
 use std::io;
 
 use flate2::read::GzDecoder;
-use monscope_core::diagnosis::{Options, QuorumState, diagnose};
-use monscope_core::input::warnings::file_warnings;
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::warnings::file_warnings;
+use monscope_diagnosis::findings::{Options, QuorumState};
+use monscope_diagnosis::report::diagnose;
 use monscope_test_support::dice::Dice;
 use serde_json::Value;
 

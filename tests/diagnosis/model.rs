@@ -1,10 +1,10 @@
 //! The diagnosis and the imported scenario describe the same cluster, however the status output was pasted.
 
-use monscope_core::diagnosis::QuorumState;
 use monscope_core::input;
 use monscope_core::mon::Strategy;
 use monscope_core::scenario::Scenario;
 use monscope_core::sim::Starts;
+use monscope_diagnosis::findings::QuorumState;
 
 use super::{diagnose_files, load_text, pasted};
 

@@ -3,9 +3,9 @@
 //! `watch/` has the unedited output of `ceph -w` from three Ceph 16.2.15 monitors, set up by `tests/ceph/cluster.py`.
 //! One monitor was killed with SIGKILL, and started again 45 s after the others had formed a quorum.
 
-use monscope_core::diagnosis::QuorumState;
-use monscope_core::shell::Method;
-use monscope_core::view::case::SimulationKind;
+use monscope_diagnosis::findings::QuorumState;
+use monscope_diagnosis::shell::Method;
+use monscope_diagnosis::troubleshoot::SimulationKind;
 
 use super::page::build_case;
 use super::{File, diagnose_files, faults_in, load, load_text, pasted};

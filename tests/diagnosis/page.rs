@@ -1,10 +1,10 @@
 //! The case that the Troubleshoot page shows.
 
 use monscope_core::input;
-use monscope_core::input::logs::TimeDefaults;
-use monscope_core::shell::Method;
 use monscope_core::text::Lang;
-use monscope_core::view::case::{Case, Outcome, Session, cluster_key};
+use monscope_diagnosis::evidence::logs::TimeDefaults;
+use monscope_diagnosis::shell::Method;
+use monscope_diagnosis::troubleshoot::{Case, Outcome, Session, cluster_key};
 
 use super::{File, load, pasted};
 
@@ -88,6 +88,6 @@ fn the_collection_script_gets_the_namespace_in_the_evidence() {
     let case = build_case(&pasted(
         "$ kubectl -n storage exec deploy/rook-ceph-tools -- ceph -s\nmon: 3 daemons, quorum a,b,c",
     ));
-    let namespaces = [&case.named, &case.anonymous].map(monscope_core::view::case::Variant::rook_namespace);
+    let namespaces = [&case.named, &case.anonymous].map(monscope_diagnosis::troubleshoot::Variant::rook_namespace);
     assert_eq!(namespaces, ["storage", "NAMESPACE"].map(|it| Some(it.to_owned())));
 }

@@ -1,6 +1,7 @@
 //! Faults between two monitors: keys, fsids and links. The recordings are of Ceph 20.2.4.
 
-use monscope_core::diagnosis::{Finding, Report};
+use monscope_diagnosis::findings::Finding;
+use monscope_diagnosis::report::Report;
 
 use super::{commands, diagnose_files, faults_in, load, pasted};
 

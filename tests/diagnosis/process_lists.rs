@@ -1,7 +1,8 @@
 //! The rows of `kubectl get` and `ceph orch`, in each state other than a healthy one.
 
-use monscope_core::diagnosis::{Report, Severity};
 use monscope_core::text::Lang;
+use monscope_diagnosis::findings::Severity;
+use monscope_diagnosis::report::Report;
 use serde_json::{Value, json};
 
 use super::laws::is_all_clear;

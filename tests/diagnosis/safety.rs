@@ -1,10 +1,11 @@
 //! Damaged or crafted input neither panics nor reaches a command, and anonymized reports identify nothing.
 
-use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::input::logs::Window;
-use monscope_core::input::warnings::file_warnings;
-use monscope_core::shell::Method;
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::logs::Window;
+use monscope_diagnosis::evidence::warnings::file_warnings;
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::diagnose;
+use monscope_diagnosis::shell::Method;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 

@@ -4,12 +4,13 @@ use std::io::Write;
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::write::GzEncoder;
-use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::input::logs::TimeDefaults;
 use monscope_core::input::source_errors::{SourceError, source_errors};
-use monscope_core::input::{document_text, open_document};
 use monscope_core::text::Lang;
-use monscope_core::view::case::{Outcome, Session};
+use monscope_diagnosis::evidence::logs::TimeDefaults;
+use monscope_diagnosis::files::{document_text, open_document};
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::diagnose;
+use monscope_diagnosis::troubleshoot::{Outcome, Session};
 use proptest::prelude::*;
 
 use super::page::{build_case, run_session};

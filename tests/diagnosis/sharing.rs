@@ -8,7 +8,7 @@ use monscope_core::scenario::{Scenario, parse};
 use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
-use monscope_core::view::case::{Case, SimulationKind};
+use monscope_diagnosis::troubleshoot::{Case, SimulationKind};
 
 use super::page::build_case;
 use super::{File, diagnose_files, fixture_path, load, pasted};

@@ -1,6 +1,6 @@
 //! Pastes that mix the output of monitors, clients, services, containers and the shell.
 
-use monscope_core::diagnosis::Report;
+use monscope_diagnosis::report::Report;
 
 use super::{diagnose_files, faults_in, load, pasted, read};
 

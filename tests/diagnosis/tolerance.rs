@@ -1,8 +1,9 @@
 //! Checks claims of fault tolerance against recordings of Ceph 20.2.4. `oracle` checks them against the simulator.
 
-use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::shell::Method;
 use monscope_core::text::Lang;
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::diagnose;
+use monscope_diagnosis::shell::Method;
 
 use super::page::build_case;
 use super::{File, commands, diagnose_files, load, pasted, read};

@@ -1,10 +1,11 @@
 //! The commands for deployment tools, what they require, and the note that they have not been run.
 
-use monscope_core::diagnosis::{NextStep, Options, Report, diagnose};
-use monscope_core::input::logs::TimeDefaults;
-use monscope_core::shell::Method;
 use monscope_core::text::Lang;
-use monscope_core::view::case::{Outcome, Session};
+use monscope_diagnosis::evidence::logs::TimeDefaults;
+use monscope_diagnosis::findings::{NextStep, Options};
+use monscope_diagnosis::report::{Report, diagnose};
+use monscope_diagnosis::shell::Method;
+use monscope_diagnosis::troubleshoot::{Outcome, Session};
 
 use super::causes::fixtures;
 use super::{File, commands, load, pasted, read};

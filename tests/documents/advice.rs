@@ -1,12 +1,13 @@
 //! The diagnosis claims only what its input shows, and its commands are safe to run.
 
-use monscope_core::diagnosis::{Options, diagnose_for};
 use monscope_core::input;
-use monscope_core::input::observation::Evidence;
 use monscope_core::scenario::Scenario;
-use monscope_core::shell::Method;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::diagnosis::{Diagnosis, Reason};
+use monscope_diagnosis::evidence::observation::Evidence;
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::diagnose_for;
+use monscope_diagnosis::report::diagnosis_line::{Diagnosis, Reason};
+use monscope_diagnosis::shell::Method;
 use monscope_test_support::cases::scaled;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;

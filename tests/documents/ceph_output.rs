@@ -6,7 +6,6 @@
 use std::fs;
 
 use monscope_core::experiment::match_imported_status;
-use monscope_core::input::open_document;
 use monscope_core::mon::{Edition, MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -14,6 +13,7 @@ use monscope_core::scenario::syntax::{Data, Value, json};
 use monscope_core::sim::{Action, Starts};
 use monscope_core::text::Lang;
 use monscope_core::view::inspect::ceph_output::{Command, print as print_ceph_output};
+use monscope_diagnosis::files::open_document;
 
 use super::text::open;
 

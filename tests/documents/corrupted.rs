@@ -2,9 +2,10 @@
 
 use std::fs;
 
-use monscope_core::input::{open_document, read};
+use monscope_core::input::read;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
+use monscope_diagnosis::files::open_document;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 use proptest::proptest;

@@ -1,9 +1,11 @@
 //! Input is UTF-8, or UTF-16 with a byte order mark. Nothing else is guessed, and no text is decoded a second time.
 
-use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::input::{Reader, open_document};
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::Reader;
+use monscope_diagnosis::files::open_document;
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::diagnose;
 use proptest::prelude::*;
 
 use super::text::{load, open, read};

@@ -1,10 +1,12 @@
 //! Exported web pages give their scenario as a string, as a file and as a stream.
 
 use monscope_core::input::exported_page::{ExportedPageFilter, MAX_TAG_BYTES, exported_scenario};
-use monscope_core::input::{Reader, open_document, read};
+use monscope_core::input::read;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::text::Phrase;
+use monscope_diagnosis::evidence::Reader;
+use monscope_diagnosis::files::open_document;
 
 fn page(version: &str, content: &str) -> String {
     format!(

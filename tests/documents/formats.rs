@@ -4,9 +4,10 @@
 //! files are minimal examples. The YAML is converted from JSON, as Ansible does: the monitors have no YAML formatter,
 //! and answer `-f yaml` with text or JSON.
 
-use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::input::Reader;
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::Reader;
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::diagnose;
 use serde_json::Value;
 
 use super::text::load;

@@ -1,9 +1,9 @@
 //! A large JSON scenario gives the same result as a small one.
 
-use monscope_core::input::open_document;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::limits::{DOCUMENT_MAX, LINES_MAX, SCRIPT_MAX};
 use monscope_core::scenario::syntax::DocError;
+use monscope_diagnosis::files::open_document;
 
 const HEAL: &str = r#"{"at_ms": 1000, "do": "heal"}"#;
 

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use monscope_core::editor::Draft;
 use monscope_core::input::source_errors::source_warnings;
-use monscope_core::input::{document_text, open_document};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
+use monscope_diagnosis::files::{document_text, open_document};
 
 fn cli_warnings(text: &str) -> String {
     let document = open_document(text.as_bytes()).expect(text);

@@ -1,15 +1,17 @@
 //! Importing pasted Ceph output and scenarios.
 
-use monscope_core::diagnosis::{self, Options};
-use monscope_core::input::observation::Evidence;
-use monscope_core::input::{document_evidence, open_document};
 use monscope_core::mon::{Edition, MonId, Time};
 use monscope_core::scenario::{Origin, RankOrder, ReportedLeader, Scenario};
-use monscope_core::shell::Method;
 use monscope_core::sim::{MonSpec, Starts};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::EvidenceLevel;
-use monscope_core::view::case::recording::of_report;
+use monscope_diagnosis::evidence::document_evidence;
+use monscope_diagnosis::evidence::observation::Evidence;
+use monscope_diagnosis::files::open_document;
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report;
+use monscope_diagnosis::shell::Method;
+use monscope_diagnosis::troubleshoot::recording::of_report;
 
 use super::advice::diagnose;
 use super::text::{check_cases, load, load_cases, open, read, read_error};
@@ -72,7 +74,7 @@ fn every_entry_point_reads_the_same_cluster() {
         // `new Cluster()` and the element use the first, `run` the second, and `why` and the page the third.
         let expected = monscope_core::parse_scenario(&text).ok();
         assert_eq!(open_document(&bytes).ok().map(|document| document.scenario), expected, "{text}");
-        let mut reader = monscope_core::input::Reader::default();
+        let mut reader = monscope_diagnosis::evidence::Reader::default();
         reader.feed(&bytes);
         assert_eq!(reader.into_reading().cluster.ok().map(|opened| opened.scenario), expected, "{text}");
     }
@@ -138,7 +140,7 @@ fn summarize_sample(sample: &str) -> String {
 
 /// Formats the name and state of each monitor whose state the evidence shows.
 fn observed_states(evidence: &Evidence) -> Vec<String> {
-    let report = diagnosis::diagnose(evidence, &Options::new(evidence, Lang::En));
+    let report = report::diagnose(evidence, &Options::new(evidence, Lang::En));
     let recording = of_report(&report, evidence).expect("the report names monitors");
     let monitors = recording.scene(Time::ZERO).monitors.into_iter().zip(recording.provenance(Time::ZERO));
     let observed = monitors.filter(|(_, provenance)| provenance.level == EvidenceLevel::Observed);

@@ -2,11 +2,13 @@
 
 use monscope_core::editor::Draft;
 use monscope_core::figure::spec::FigureSpec;
-use monscope_core::input::{Reader, open_document, read};
+use monscope_core::input::read;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::format::text::outline::{TokenRole, highlight_tokens};
 use monscope_core::scenario::links::share_link::read_valid_lines;
 use monscope_core::scenario::syntax::{DocError, Number, parse_time};
+use monscope_diagnosis::evidence::Reader;
+use monscope_diagnosis::files::open_document;
 use proptest::prelude::*;
 use proptest::test_runner::{RngSeed, TestRng};
 

@@ -1,6 +1,6 @@
 //! Parsing scenarios in text and JSON form, and the errors for invalid ones.
 
-use monscope_core::input::{self, open_document};
+use monscope_core::input;
 use monscope_core::mon::message::Features;
 use monscope_core::mon::release::options::{OPTIONS, Unit};
 use monscope_core::mon::{Branch, Kind, MonId, Rank, RankSet, Span, State, Time};
@@ -8,6 +8,7 @@ use monscope_core::scenario::syntax::DocError;
 use monscope_core::scenario::{By, Condition, Expect, Scenario, When};
 use monscope_core::sim::{Action, HealLink, How, MessageOp, MessageRef, Network, Session, Share, Starts};
 use monscope_core::text::Lang;
+use monscope_diagnosis::files::open_document;
 
 pub(super) fn read(document: &str) -> Scenario {
     match input::read(document) {

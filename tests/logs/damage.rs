@@ -5,13 +5,13 @@ use std::io::{Read, Write};
 use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
-use monscope_core::input::Reader;
-use monscope_core::input::logs::{ReadProblem, is_log, replay_scenario};
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::Reader;
+use monscope_diagnosis::evidence::logs::{ReadProblem, is_log, replay_scenario};
 use monscope_test_support::cases::scaled;
+use monscope_test_support::dice::Dice;
 
 use super::{election_summaries, json_lines, load, read};
-use monscope_test_support::dice::Dice;
 
 const FUZZ_ITERATIONS: u32 = 3_000;
 

@@ -3,9 +3,9 @@
 use std::fs;
 use std::path::PathBuf;
 
-use monscope_core::input::Reading;
 use monscope_core::input::instant::Instant;
-use monscope_core::input::logs::{Kind, State};
+use monscope_diagnosis::evidence::Reading;
+use monscope_diagnosis::evidence::logs::{Kind, State};
 use serde_json::{Value, json};
 
 use super::recorded::event_log;

@@ -5,7 +5,7 @@ use std::fs;
 use std::io::Read;
 
 use flate2::read::GzDecoder;
-use monscope_core::input::logs::{Run, StatePeriod};
+use monscope_diagnosis::evidence::logs::{Run, StatePeriod};
 use serde_json::Value;
 
 use super::truth::{DetectionCounts, Intervention, Victory, compare};

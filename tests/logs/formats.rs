@@ -1,6 +1,6 @@
 //! Tests with synthetic logs in the formats of different Ceph releases and tools.
 
-use monscope_core::input::logs::is_log;
+use monscope_diagnosis::evidence::logs::is_log;
 
 use super::{election_summaries, episode_summaries, read, remarks};
 

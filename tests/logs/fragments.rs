@@ -1,6 +1,6 @@
 //! Tests with log excerpts as users paste them. Names, addresses and dates are invented.
 
-use monscope_core::input::logs::{Run, is_log};
+use monscope_diagnosis::evidence::logs::{Run, is_log};
 
 use super::{election_summaries, episode_summaries, load, read};
 
@@ -23,7 +23,7 @@ fn every_victory_is_detected_in_a_log_quoted_in_an_email() {
     let run = read_fragment("02-2011-ceph-w-in-a-mail");
     assert_eq!(run.elections.len(), 9);
     assert!(run.elections.iter().all(|election| election.won_by.map(|winner| run.name(winner)) == Some("hub")));
-    let quorum = |election: &monscope_core::input::logs::Election| {
+    let quorum = |election: &monscope_diagnosis::evidence::logs::Election| {
         let members = election.quorum.iter().flatten().filter_map(|mon| run.monitors[*mon].rank);
         members.map(|rank| rank.to_string()).collect::<String>()
     };

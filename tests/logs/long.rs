@@ -1,8 +1,8 @@
 //! Tests with logs that span weeks or months.
 
-use monscope_core::input::Reader;
 use monscope_core::input::instant::Instant;
-use monscope_core::input::logs::Kind;
+use monscope_diagnosis::evidence::Reader;
+use monscope_diagnosis::evidence::logs::Kind;
 
 use super::rewritten::load_recording;
 use super::{episode_summaries, episodes, remarks};

@@ -20,10 +20,11 @@ mod truth;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use monscope_core::diagnosis::{Options, full_reports};
-use monscope_core::input::logs::{Election, Episode, Kind, Reason, Run, TimeDefaults, Window};
-use monscope_core::input::{Reader, Reading};
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::logs::{Election, Episode, Kind, Reason, Run, TimeDefaults, Window};
+use monscope_diagnosis::evidence::{Reader, Reading};
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::full_reports;
 use serde_json::Value;
 
 fn fixtures_dir() -> PathBuf {

@@ -1,6 +1,6 @@
 //! Tests with short logs in the style of forum posts, each of which is easy to misinterpret.
 
-use monscope_core::input::logs::is_log;
+use monscope_diagnosis::evidence::logs::is_log;
 
 use super::{election_summaries, episode_summaries, episodes, findings_text, read, read_all};
 

@@ -1,9 +1,9 @@
 //! Tests that the scenario that `replay_scenario` derives from logs reproduces their pattern of elections.
 
-use monscope_core::input::logs::replay_scenario;
 use monscope_core::input::read as read_scenario;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_diagnosis::evidence::logs::replay_scenario;
 
 use super::{load, read};
 

@@ -4,7 +4,7 @@ use std::io::read_to_string;
 
 use flate2::read::GzDecoder;
 use monscope_core::input::instant::Instant;
-use monscope_core::input::logs::{Kind, Run};
+use monscope_diagnosis::evidence::logs::{Kind, Run};
 
 use super::{episode_summaries, join_names, load, read, remarks};
 

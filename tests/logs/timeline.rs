@@ -1,7 +1,7 @@
 //! Tests with logs in which the order, time or cause of events is easy to misinterpret.
 
-use monscope_core::input::logs::{Kind, Reason, Run, State, TimeDefaults, Window};
-use monscope_core::input::{Reader, Reading};
+use monscope_diagnosis::evidence::logs::{Kind, Reason, Run, State, TimeDefaults, Window};
+use monscope_diagnosis::evidence::{Reader, Reading};
 
 use super::recorded::event_log;
 use super::{

@@ -1,8 +1,8 @@
 //! The year and the time zone of timestamps that lack them.
 
 use monscope_core::input::instant::Instant;
-use monscope_core::input::logs::{TimeDefaults, Window};
-use monscope_core::input::{Reader, Reading};
+use monscope_diagnosis::evidence::logs::{TimeDefaults, Window};
+use monscope_diagnosis::evidence::{Reader, Reading};
 
 use super::{findings_text, remarks};
 

@@ -1,7 +1,7 @@
 //! Compares the results of log analysis with a recording's known victories and interventions. Times are in
 //! microseconds.
 
-use monscope_core::input::logs::{Episode, Kind, Run};
+use monscope_diagnosis::evidence::logs::{Episode, Kind, Run};
 use serde_json::Value;
 
 /// The maximum difference between two timestamps of the same event.
@@ -119,7 +119,7 @@ pub(crate) fn compare(
     };
     let mut unmatched: Vec<_> = run.elections.iter().filter(|election| election.won_by.is_some()).collect();
     for victory in victories {
-        let is_match = |election: &&monscope_core::input::logs::Election| {
+        let is_match = |election: &&monscope_diagnosis::evidence::logs::Election| {
             let at = election.won_at.map_or(i64::MIN, |at| at.0);
             election.won_by.is_some_and(|winner| run.name(winner) == victory.winner)
                 && election.quorum.as_ref().is_some_and(|quorum| super::join_names(run, quorum) == victory.quorum)

@@ -4,20 +4,21 @@ use std::fs;
 use std::path::Path;
 use std::rc::Rc;
 
-use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::input::Reader;
-use monscope_core::input::logs::TimeDefaults;
 use monscope_core::mon::{MonId, State, Time};
 use monscope_core::player::{Clock, Player};
 use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
-use monscope_core::view::case::recording::of_report;
-use monscope_core::view::case::{Outcome, Session};
 use monscope_core::view::draw::svg;
 use monscope_core::view::image::{self, ImageOptions, picture_of};
 use monscope_core::view::recording::{Recording, Replay};
 use monscope_core::view::timeline::{SUB, Scale};
 use monscope_core::view::{Direction, EvidenceLevel, SkipUnit, Source};
+use monscope_diagnosis::evidence::Reader;
+use monscope_diagnosis::evidence::logs::TimeDefaults;
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::diagnose;
+use monscope_diagnosis::troubleshoot::recording::of_report;
+use monscope_diagnosis::troubleshoot::{Outcome, Session};
 
 const FRAME_US: u64 = 16_667;
 

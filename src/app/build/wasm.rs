@@ -43,9 +43,14 @@ const NATIVE_BUILD_ENV_VARS: [&str; 5] =
     ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS", "RUSTC_WORKSPACE_WRAPPER", "RUSTC_WRAPPER", "CLIPPY_ARGS"];
 
 /// Returns the name and source directory of each monscope crate that the page depends on.
-pub(crate) fn page_dependencies(sources: &Sources) -> Result<[(&'static str, PathBuf); 2]> {
+pub(crate) fn page_dependencies(sources: &Sources) -> Result<[(&'static str, PathBuf); 3]> {
+    let diagnosis_dir = env::var("DEP_MONSCOPE_DIAGNOSIS_ROOT")?;
     let mon_dir = env::var("DEP_MONSCOPE_MON_ROOT")?;
-    Ok([("monscope-core", sources.core.clone()), ("monscope-mon", mon_dir.into())])
+    Ok([
+        ("monscope-core", sources.core.clone()),
+        ("monscope-diagnosis", diagnosis_dir.into()),
+        ("monscope-mon", mon_dir.into()),
+    ])
 }
 
 pub(crate) fn is_target_installed() -> Result<bool> {

@@ -3,10 +3,11 @@
 use encoding_rs::UTF_8;
 use monscope_core::figure::check::{Finding, FindingKind, check_figure, check_scenario};
 use monscope_core::figure::links::LinkAttributes;
+use monscope_core::input;
 use monscope_core::input::source_errors::source_errors;
-use monscope_core::input::{self, check_encoding};
 use monscope_core::page_url::PageUrl;
 use monscope_core::text::Lang;
+use monscope_diagnosis::files::check_encoding;
 
 use super::dom::{Node, NodeData};
 use super::fences::{FIGURE_BLOCK, SCOPE_BLOCK};

@@ -9,9 +9,9 @@ use std::time::Duration;
 use std::{io, thread};
 
 use monscope_core::experiment::real_run::{RealEvent, RealRun};
-use monscope_core::input::logs::logged_roles;
 use monscope_core::mon::{MonId, Options, Span, Time};
 use monscope_core::sim::Action;
+use monscope_diagnosis::evidence::logs::logged_roles;
 
 use super::ceph::{self, Ceph};
 use super::logs::{self, Clock};

@@ -5,9 +5,9 @@ use std::time::{self, SystemTime};
 
 use monscope_core::experiment::real_run::{RealEvent, RealRun};
 use monscope_core::input::instant::Instant;
-use monscope_core::input::logs::{LoggedRole, logged_roles};
-use monscope_core::input::{Reader, Reading};
 use monscope_core::mon::{MonId, Rank, Time};
+use monscope_diagnosis::evidence::logs::{LoggedRole, logged_roles};
+use monscope_diagnosis::evidence::{Reader, Reading};
 
 use super::plan::Plan;
 use crate::error::{Error, Result};

@@ -8,11 +8,12 @@ use std::{fs, thread};
 use monscope_core::experiment::Comparison;
 use monscope_core::experiment::real_run::{RealEvent, RealRun};
 use monscope_core::input::instant::Instant;
-use monscope_core::input::{open_document, read};
+use monscope_core::input::read;
 use monscope_core::mon::{Edition, MonId, Rank, Span, State, Time};
 use monscope_core::player::Player;
 use monscope_core::sim::Action;
 use monscope_core::view::recording::Recording;
+use monscope_diagnosis::files::open_document;
 use serde_json::json;
 
 use super::expect::{self, Status};

@@ -2,16 +2,17 @@
 
 use std::io::{self, Write};
 
-use monscope_core::diagnosis::{Options, diagnose_for};
 use monscope_core::experiment::Comparison;
-use monscope_core::input::observation::Evidence;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::json_lines::line;
-use monscope_core::shell::Method;
 use monscope_core::sim::limits::Limit;
 use monscope_core::text::Lang;
-use monscope_core::view::diagnosis::Diagnosis;
+use monscope_diagnosis::evidence::observation::Evidence;
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::diagnose_for;
+use monscope_diagnosis::report::diagnosis_line::Diagnosis;
+use monscope_diagnosis::shell::Method;
 use serde_json::json;
 
 use super::simulation::{self, Outcome, Status};

@@ -3,10 +3,11 @@
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
-use monscope_core::diagnosis::{Options, full_reports};
-use monscope_core::input::Reading;
-use monscope_core::input::logs::Window;
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::Reading;
+use monscope_diagnosis::evidence::logs::Window;
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::full_reports;
 
 use super::{Args, Format};
 use crate::error::{Error, Result};

@@ -12,10 +12,11 @@ use std::io::{self, BufWriter, IsTerminal};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use monscope_core::diagnosis::{Options, diagnose};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::text::Lang;
+use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::report::diagnose;
 
 use crate::error::{Error, Result};
 use crate::progress::Progress;

@@ -4,10 +4,11 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use monscope_core::input::logs::is_log;
-use monscope_core::input::{Reader, UNREAD_PLACEHOLDER, document_text};
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::text::Lang;
+use monscope_diagnosis::evidence::Reader;
+use monscope_diagnosis::evidence::logs::is_log;
+use monscope_diagnosis::files::{UNREAD_PLACEHOLDER, document_text};
 
 use super::routes::{Routes, UserFile};
 use super::{EmbeddedFiles, Site, server};

@@ -43,12 +43,12 @@ impl Baseline {
         Self { scenario, simulation, leader }
     }
 
-    pub(crate) const fn leader(&self) -> Option<MonId> {
+    pub const fn leader(&self) -> Option<MonId> {
         self.leader
     }
 
     /// Returns the time that action delays are relative to.
-    pub(crate) const fn start_time(&self) -> Time {
+    pub const fn start_time(&self) -> Time {
         self.simulation.now()
     }
 
@@ -74,7 +74,7 @@ impl Baseline {
     }
 
     /// Returns a scenario that reproduces the run of [`Self::simulate`] with these actions.
-    pub(crate) fn document(&self, actions: &[(Span, Action)]) -> Scenario {
+    pub fn document(&self, actions: &[(Span, Action)]) -> Scenario {
         let to_script_entry = |(delay, action): &(Span, Action)| Scripted {
             at: self.start_time() + *delay,
             action: action.clone(),

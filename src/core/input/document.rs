@@ -8,9 +8,9 @@ use crate::scenario::format::text::{has_valid_syntax, is_statement, statement_ke
 use crate::scenario::syntax::{DocError, Position, Value, json};
 use crate::scenario::{self, Scenario, limits};
 use crate::status_import::listing::{self, hint};
-use crate::status_import::{self, Outputs, refusal, surroundings};
+use crate::status_import::{self, Outputs, refusal, surroundings, whitespace};
 use crate::text::colors::strip_colors;
-use crate::text::{Phrase, keys, whitespace};
+use crate::text::{Phrase, keys};
 
 /// The longest file that is read, in bytes.
 pub const FILE_MAX: usize = 64 << 20;
@@ -19,11 +19,11 @@ pub const FILE_MAX: usize = 64 << 20;
 pub struct Document {
     pub scenario: Scenario,
     /// The status output that the scenario was derived from, if any.
-    pub(crate) status_outputs: Outputs,
+    pub status_outputs: Outputs,
 }
 
 impl Document {
-    pub(super) fn from_scenario(scenario: Scenario) -> Self {
+    pub fn from_scenario(scenario: Scenario) -> Self {
         Self { scenario, status_outputs: Outputs::default() }
     }
 
@@ -33,7 +33,7 @@ impl Document {
 }
 
 /// Whether a text that does not parse has a statement or a field of a scenario. Invalid bytes may follow any keyword.
-pub(super) fn resembles_scenario(text: &str) -> bool {
+pub fn resembles_scenario(text: &str) -> bool {
     let mut keywords = statement_keywords();
     // `fsid` and `cluster` also start lines in Ceph's output, and `rule` and `hide` start sentences.
     keywords.retain(|keyword| !["fsid", "cluster", "rule", "hide"].contains(keyword));
@@ -84,13 +84,13 @@ pub fn mask_secret_keys(document: &str) -> Option<String> {
 }
 
 /// Whether the text is JSON that shares a field name, such as `monitors`, with scenarios, but does not claim to be one.
-pub(super) fn only_resembles_scenario(text: &str) -> bool {
+pub fn only_resembles_scenario(text: &str) -> bool {
     text.trim_start().starts_with('{') && has_scenario_fields(text) && !has_version_field(text)
 }
 
 /// Whether a text is plainly a scenario, even if it has errors. One statement could be a sentence, such as
 /// `monitors are down`.
-pub(super) fn claims_to_be_scenario(text: &str) -> bool {
+pub fn claims_to_be_scenario(text: &str) -> bool {
     if text.trim_start().starts_with('{') {
         return has_version_field(text);
     }
@@ -155,7 +155,7 @@ fn parse_fenced_scenario(document: &str) -> Option<Result<Scenario, DocError>> {
     is_separate.then(|| scenario_text.parse())
 }
 
-pub(super) enum FoundScenario {
+pub enum FoundScenario {
     /// A scenario that the document itself contains.
     Written(Scenario),
     /// A scenario derived from status output.
@@ -165,7 +165,7 @@ pub(super) enum FoundScenario {
 /// Derives a scenario from the document's status output, or else parses the document as a scenario. Output that a
 /// statement or a comment quotes does not count. Also returns the Ceph command outputs found, which the diagnosis can
 /// use even if they yield no scenario.
-pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, DocError>, Outputs) {
+pub fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, DocError>, Outputs) {
     if document.len() > FILE_MAX {
         return (refusal::reject(Phrase::GivenLong), Outputs::default());
     }

@@ -49,7 +49,7 @@ impl ExportedPageFilter {
     }
 
     /// Ends the file, and returns the same as [`exported_scenario`].
-    pub(crate) fn finish(&mut self) -> Option<Result<String, DocError>> {
+    pub fn finish(&mut self) -> Option<Result<String, DocError>> {
         std::mem::take(&mut self.scanner).into_scenario()
     }
 }

@@ -12,10 +12,10 @@ use super::timestamp;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Instant(pub i64);
 
-pub(in crate::input) const SECOND: i64 = 1_000_000;
-pub(in crate::input) const MINUTE: i64 = 60 * SECOND;
-pub(in crate::input) const HOUR: i64 = 60 * MINUTE;
-pub(in crate::input) const DAY: i64 = 24 * HOUR;
+pub const SECOND: i64 = 1_000_000;
+pub const MINUTE: i64 = 60 * SECOND;
+pub const HOUR: i64 = 60 * MINUTE;
+pub const DAY: i64 = 24 * HOUR;
 
 impl Instant {
     /// Returns the microseconds since `earlier`, which are negative if `earlier` is later.
@@ -67,7 +67,7 @@ impl Instant {
     }
 
     /// Formats the UTC date as `2026-12-25`.
-    pub(crate) fn date(self) -> String {
+    pub fn date(self) -> String {
         self.utc_datetime().date().to_string()
     }
 
@@ -77,13 +77,13 @@ impl Instant {
     }
 
     /// Returns the date and time in UTC, clamped to the years that jiff supports.
-    pub(in crate::input) fn utc_datetime(self) -> DateTime {
+    pub fn utc_datetime(self) -> DateTime {
         let nearest_valid = if self.0 < 0 { Timestamp::MIN } else { Timestamp::MAX };
         Offset::UTC.to_datetime(Timestamp::from_microsecond(self.0).unwrap_or(nearest_valid))
     }
 
     /// Returns midnight UTC on the given date, or `None` if the date is invalid.
-    pub(in crate::input) fn from_date(year: i64, month: i64, day: i64) -> Option<Self> {
+    pub fn from_date(year: i64, month: i64, day: i64) -> Option<Self> {
         let date = Date::new(year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?).ok()?;
         Some(Self(date.duration_since(Date::constant(1970, 1, 1)).as_secs() * SECOND))
     }
@@ -94,7 +94,7 @@ impl Instant {
     }
 
     /// The same day and time in another year. 29 February becomes 1 March if that is not a leap year.
-    pub(in crate::input) fn with_year(self, year: i64) -> Self {
+    pub fn with_year(self, year: i64) -> Self {
         let date = self.utc_datetime().date();
         let offset_in_month_us = i64::from(date.day() - 1) * DAY + self.0.rem_euclid(DAY);
         Self::from_date(year, date.month().into(), 1).map_or(self, |month_start| month_start.plus(offset_in_month_us))
@@ -111,7 +111,7 @@ fn parse_offset_minutes(text: &str) -> Option<i64> {
 }
 
 /// Formats an offset as `UTC` or `+02:00`.
-pub(in crate::input) fn format_zone(minutes: i64) -> String {
+pub fn format_zone(minutes: i64) -> String {
     if minutes == 0 {
         return "UTC".to_owned();
     }

@@ -75,17 +75,17 @@ fn literal_parts(template: &LocalizedText, lang: Lang) -> Vec<String> {
 
 /// Tracks which lines of a file belong to a report.
 #[derive(Default)]
-pub(super) struct ReportFilter {
+pub struct ReportFilter {
     is_in_report: bool,
     /// The line number at which the first report begins.
-    pub(crate) first_line_number: Option<u64>,
+    pub first_line_number: Option<u64>,
     /// The line number at which the last report begins.
-    pub(crate) last_start_line: Option<u64>,
+    pub last_start_line: Option<u64>,
 }
 
 impl ReportFilter {
     /// Whether this line belongs to a report.
-    pub(crate) fn should_skip(&mut self, line_number: u64, line: &[u8]) -> bool {
+    pub fn should_skip(&mut self, line_number: u64, line: &[u8]) -> bool {
         // Fast path: most lines are log entries that begin with a digit, which no report does.
         if !self.is_in_report && line.first().is_none_or(u8::is_ascii_digit) {
             return false;
@@ -103,7 +103,7 @@ impl ReportFilter {
 }
 
 /// Matches the first event in JSON, and the subtitle in text: `3 monitors · Luminous · classic · seed 0`.
-pub(super) fn begins_run_output(line: &[u8]) -> bool {
+pub fn begins_run_output(line: &[u8]) -> bool {
     let line = String::from_utf8_lossy(&line[..line.len().min(MAX_SCANNED_LINE_BYTES)]);
     line.starts_with("{\"id\":1,\"at_ms\":") || line.matches(" · ").count() >= 3
 }

@@ -4,7 +4,7 @@
 const SIGILS: [char; 5] = ['#', '$', '❯', '%', '>'];
 
 /// Returns the command that follows a prompt, which is empty for a bare prompt. Returns `None` if there is no prompt.
-pub(super) fn strip_prompt(line: &str) -> Option<&str> {
+pub fn strip_prompt(line: &str) -> Option<&str> {
     if let Some(rest) = line.strip_prefix('➜') {
         return Some(strip_directory(rest));
     }

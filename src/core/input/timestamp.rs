@@ -19,31 +19,31 @@ const MONTH_NAMES: [&[&str]; 12] = [
     &["nov"],
     &["dec", "dez", "déc", "dic"],
 ];
-pub(in crate::input) const MAX_MONTH_NAME_BYTES: usize = 6;
+pub const MAX_MONTH_NAME_BYTES: usize = 6;
 
 /// A timestamp as written in a log, before any correction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::input) struct LogTimestamp {
+pub struct LogTimestamp {
     /// The time in UTC if the zone is known, or else in the host's local time.
-    pub(in crate::input) at: Instant,
-    pub(in crate::input) has_zone: bool,
+    pub at: Instant,
+    pub has_zone: bool,
     /// The writer's zone in minutes east of UTC. Tools write `Z` and Unix times in any zone, so those do not show it.
-    pub(in crate::input) local_zone: Option<i16>,
+    pub local_zone: Option<i16>,
     /// Whether the year is given. Syslog omits both year and zone.
-    pub(in crate::input) has_year: bool,
-    pub(in crate::input) has_fraction: bool,
+    pub has_year: bool,
+    pub has_fraction: bool,
     /// The length of the timestamp's text in bytes.
-    pub(in crate::input) length: usize,
+    pub length: usize,
 }
 
 impl LogTimestamp {
     /// Returns this local time as if it had been written with `zone`, in minutes east of UTC.
-    pub(super) const fn with_zone(self, zone: i16) -> Self {
+    pub const fn with_zone(self, zone: i16) -> Self {
         Self { at: self.at.plus(-(zone as i64) * MINUTE), has_zone: true, local_zone: Some(zone), ..self }
     }
 
     /// Whether this is February 29 without a year.
-    pub(in crate::input) fn is_undated_leap_day(&self) -> bool {
+    pub fn is_undated_leap_day(&self) -> bool {
         !self.has_year && self.at.is_leap_day()
     }
 }
@@ -51,7 +51,7 @@ impl LogTimestamp {
 /// Parses a leading timestamp: `2026-11-23T03:24:04.374524+0000`, `2017-09-02 15:17:13.687831`, `Oct 03 23:16:21` or
 /// `1795404296.454687`.
 #[inline]
-pub(in crate::input) fn parse(bytes: &[u8]) -> Option<LogTimestamp> {
+pub fn parse(bytes: &[u8]) -> Option<LogTimestamp> {
     parse_iso(bytes).or_else(|| parse_unix(bytes)).or_else(|| parse_syslog(bytes))
 }
 
@@ -123,7 +123,7 @@ fn parse_date_time(text: &[u8; 19]) -> Option<Instant> {
 }
 
 /// Parses the format of `journalctl -o short-unix`: `1795404296.454687`, followed by a space.
-pub(in crate::input) fn parse_unix(bytes: &[u8]) -> Option<LogTimestamp> {
+pub fn parse_unix(bytes: &[u8]) -> Option<LogTimestamp> {
     if bytes.get(10) != Some(&b'.') || bytes.get(17) != Some(&b' ') {
         return None;
     }

@@ -11,12 +11,12 @@ use crate::sim::{Action, MonSpec, default_name};
 const DEFAULT_PORT: u16 = 6789;
 const PLACEHOLDER_PREFIX: &str = "MON_";
 /// Replaces the fsid of an imported cluster. It is not a UUID, so a report's commands never take it for the real one.
-pub(crate) const PLACEHOLDER_FSID: &str = "FSID";
+pub const PLACEHOLDER_FSID: &str = "FSID";
 const OTHER_FSID_PREFIX: &str = "other";
 
 /// Returns a placeholder name, such as `MON_1`, for the monitor at `index`. The name differs from all `real_names`, so
 /// that a command copied from an anonymized report cannot act on the wrong monitor.
-pub(crate) fn placeholder_name(index: usize, real_names: &[String]) -> String {
+pub fn placeholder_name(index: usize, real_names: &[String]) -> String {
     let candidates = (1..).map(|number| format!("{PLACEHOLDER_PREFIX}{number}"));
     candidates
         .filter(|candidate| real_names.iter().all(|name| !name.eq_ignore_ascii_case(candidate)))
@@ -24,7 +24,7 @@ pub(crate) fn placeholder_name(index: usize, real_names: &[String]) -> String {
         .unwrap_or_default()
 }
 
-pub(crate) fn is_placeholder_name(name: &str) -> bool {
+pub fn is_placeholder_name(name: &str) -> bool {
     name.strip_prefix(PLACEHOLDER_PREFIX).is_some_and(|number| number.parse::<u16>().is_ok())
 }
 
@@ -247,7 +247,7 @@ fn anonymize_action(action: &Action, sites: &mut Placeholders) -> Action {
 }
 
 /// Whether the text has the form of a real fsid.
-pub(crate) fn is_uuid(text: &str) -> bool {
+pub fn is_uuid(text: &str) -> bool {
     text.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && text.chars().all(|c| c == '-' || c.is_ascii_hexdigit())
 }
 

@@ -27,11 +27,11 @@ pub mod settings;
 pub mod syntax;
 mod variant;
 
-pub(crate) use anonymize::{PLACEHOLDER_FSID, is_placeholder_name, is_uuid, placeholder_name};
+pub use anonymize::{PLACEHOLDER_FSID, is_placeholder_name, is_uuid, placeholder_name};
 pub use hide::{Concept, ConceptSet, Hide};
 pub use model::*;
 pub use overlays::{Overlay, Overlays};
-pub(crate) use rank_order::{addr_key, rank_order};
+pub use rank_order::{addr_key, rank_order};
 pub(crate) use release::{connectivity_caveat, release_note, rule_names, rules_off_notice};
 pub use variant::Change;
 

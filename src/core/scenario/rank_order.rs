@@ -44,7 +44,7 @@ impl Scenario {
 }
 
 /// Returns the initial monmap members in rank order, followed by the other monitors.
-pub(crate) fn rank_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
+pub fn rank_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
     let mut ids = ordered_mon_ids(monitors, order);
     ids.sort_by_cached_key(|id| u64::from(!monitors[id.index()].is_member));
     ids
@@ -68,7 +68,7 @@ fn ordered_mon_ids(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
 /// Returns a key that sorts addresses numerically, so `10.0.0.10` follows `10.0.0.9`.
 ///
 /// The key is `(is_ipv6, ip, port, invalid_text)`. An invalid address sorts last, with `u128::MAX` as its IP.
-pub(crate) fn addr_key(addr: &str) -> (bool, u128, u16, String) {
+pub fn addr_key(addr: &str) -> (bool, u128, u16, String) {
     use std::net::SocketAddr;
 
     let without_nonce = addr.split('/').next().unwrap_or(addr);

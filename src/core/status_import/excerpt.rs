@@ -10,7 +10,7 @@ const MAX_BYTES_BEFORE_MATCH: usize = MAX_EXCERPT_CHARS * 2 / 3;
 /// A piece of the input. Rules only compare excerpts, because anonymizing removes their text. The parsers record what a
 /// rule needs as a fact.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Excerpt {
+pub struct Excerpt {
     text: String,
     /// A number that replaces the text in anonymized evidence, so that equal excerpts stay equal.
     replacement: Option<usize>,
@@ -18,17 +18,17 @@ pub(crate) struct Excerpt {
 
 impl Excerpt {
     /// Returns the start of the text without its numbers, so that a parser can merge repetitions of a message.
-    pub(crate) fn pattern(&self) -> String {
+    pub fn pattern(&self) -> String {
         self.text.chars().filter(|c| !c.is_ascii_hexdigit()).take(48).collect()
     }
 
     /// Returns the text to quote. A rule must not depend on it, because it is empty in anonymized evidence.
-    pub(crate) fn quotation(&self) -> &str {
+    pub fn quotation(&self) -> &str {
         &self.text
     }
 
     /// Replaces the text with its number in `numbers`. An excerpt that already has a number keeps it.
-    pub(crate) fn anonymize(&mut self, numbers: &mut BTreeMap<String, usize>) {
+    pub fn anonymize(&mut self, numbers: &mut BTreeMap<String, usize>) {
         let next_number = numbers.len();
         let number = *numbers.entry(std::mem::take(&mut self.text)).or_insert(next_number);
         self.replacement.get_or_insert(number);
@@ -36,7 +36,7 @@ impl Excerpt {
 }
 
 /// Returns an excerpt of `text` that includes the byte at `offset`, omitting any cluster log or journal header.
-pub(crate) fn excerpt_at(text: &str, offset: usize) -> Excerpt {
+pub fn excerpt_at(text: &str, offset: usize) -> Excerpt {
     const HEADER_ENDS: [&str; 6] = ["] : ", "[WRN] ", "[ERR] ", "[INF] ", "[DBG] ", "]: "];
     // Mask first, because the excerpt may omit the text that marks a password.
     let masked = passwords::mask(text);
@@ -58,7 +58,7 @@ pub(crate) fn excerpt_at(text: &str, offset: usize) -> Excerpt {
     Excerpt { text: format!("... {text}"), replacement }
 }
 
-pub(crate) fn excerpt(text: &str) -> Excerpt {
+pub fn excerpt(text: &str) -> Excerpt {
     let masked = passwords::mask(text);
     let text = masked.trim();
     if text.len() > MAX_EXCERPT_CHARS

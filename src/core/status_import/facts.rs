@@ -11,7 +11,7 @@ pub(crate) fn new_observation(fact: Fact, monitors: Vec<String>) -> Observation 
 }
 
 /// Creates a monmap member. A redacted or unassigned address is treated as unknown.
-pub(crate) fn new_member(name: &str, address: &str, has_known_rank: bool) -> Member {
+pub fn new_member(name: &str, address: &str, has_known_rank: bool) -> Member {
     let is_usable = address.parse::<SocketAddr>().is_ok_and(|address| !address.ip().is_unspecified());
     Member { name: name.to_owned(), address: is_usable.then(|| address.to_owned()), has_known_rank }
 }

@@ -3,25 +3,26 @@
 //! `surroundings` strips the enclosing text. `gather` then finds the output of each command, and `commands` parses it
 //! into observations and lists of monitors.
 
-pub(crate) mod cluster;
+pub mod cluster;
 mod commands;
-pub(crate) mod excerpt;
-pub(super) mod facts;
+pub mod excerpt;
+pub mod facts;
 mod gather;
-pub(crate) mod listing;
+pub mod listing;
 mod objects;
-pub(crate) mod observation;
+pub mod observation;
 mod outputs;
-pub(super) mod refusal;
+pub mod refusal;
 mod remainder;
 mod summary;
-pub(super) mod surroundings;
+pub mod surroundings;
+pub(crate) mod whitespace;
 mod xml;
 mod yaml;
 
-pub(super) use listing::{Listing, plain_addr as plain_address};
-pub(crate) use outputs::Outputs;
-pub(super) use remainder::{LineUse, Remainder, is_part_of_status};
+pub use listing::{Listing, plain_addr as plain_address};
+pub use outputs::Outputs;
+pub use remainder::{LineUse, Remainder, is_part_of_status};
 
 use crate::scenario::syntax::Value;
 use crate::status_import::observation::Monmap;
@@ -33,7 +34,7 @@ pub(super) fn first_json_value(text: &str) -> Option<Value> {
 }
 
 /// Parses a monmap from a log line such as `monmap e3: 3 mons at {a=…,b=…,c=…}`.
-pub(super) fn parse_logged_monmap(line: &str) -> Option<Monmap> {
+pub fn parse_logged_monmap(line: &str) -> Option<Monmap> {
     let listing = listing::parse_mon_stat(&[line], 0)?.ok()?;
     Some(listing.monmap())
 }

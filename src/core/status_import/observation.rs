@@ -6,13 +6,13 @@ use crate::mon::State;
 
 /// A fact found in the output of a command.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Observation {
-    pub(crate) fact: Fact,
+pub struct Observation {
+    pub fact: Fact,
     /// The monitors that the fact is about. Empty if it concerns the cluster, or if the output does not name them.
-    pub(crate) monitors: Vec<String>,
+    pub monitors: Vec<String>,
     /// The name of the monitor that reported the fact, if known.
-    pub(crate) reporter: Option<String>,
-    pub(crate) source: Source,
+    pub reporter: Option<String>,
+    pub source: Source,
 }
 
 impl Observation {
@@ -61,25 +61,25 @@ impl ClusterView for Observation {
 
 /// The input line from which an observation was extracted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Source {
-    pub(crate) file: usize,
+pub struct Source {
+    pub file: usize,
     /// The 1-based line number, or 0 for the whole file.
-    pub(crate) line: u64,
-    pub(crate) text: Excerpt,
+    pub line: u64,
+    pub text: Excerpt,
     /// A fixed description that replaces `text` where names and addresses must not be published.
-    pub(crate) summary: &'static str,
+    pub summary: &'static str,
 }
 
 impl Source {
     /// Whether this line follows `other` in the same file.
-    pub(crate) const fn is_below(&self, other: &Self) -> bool {
+    pub const fn is_below(&self, other: &Self) -> bool {
         self.file == other.file && self.line > other.line
     }
 }
 
 /// The content of an observation.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Fact {
+pub enum Fact {
     /// A complete monmap. A truncated one is never recorded.
     Monmap(Monmap),
     /// A quorum exists. The observation's `monitors` lists its members by rank, or is empty if they are unknown.
@@ -116,25 +116,25 @@ pub(crate) enum Fact {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Monmap {
-    pub(crate) epoch: Option<u64>,
-    pub(crate) fsid: Option<String>,
-    pub(crate) members: Vec<Member>,
+pub struct Monmap {
+    pub epoch: Option<u64>,
+    pub fsid: Option<String>,
+    pub members: Vec<Member>,
     /// Whether the leader is known to be the quorum's lowest rank, as with the `classic` election strategy.
-    pub(crate) is_classic: bool,
-    pub(crate) min_release: Option<u8>,
+    pub is_classic: bool,
+    pub min_release: Option<u8>,
     /// The monitors that cannot lead: disallowed leaders, the tiebreaker, and those that stretch mode has marked down.
     /// `None` if the output does not show them.
-    pub(crate) ineligible_leaders: Option<Vec<String>>,
+    pub ineligible_leaders: Option<Vec<String>>,
 }
 
 impl Monmap {
-    pub(crate) fn member(&self, name: &str) -> Option<&Member> {
+    pub fn member(&self, name: &str) -> Option<&Member> {
         self.members.iter().find(|member| member.name == name)
     }
 
     /// Whether every member's rank is known.
-    pub(crate) fn is_in_rank_order(&self) -> bool {
+    pub fn is_in_rank_order(&self) -> bool {
         self.members.iter().all(|member| member.has_known_rank)
     }
 
@@ -145,54 +145,54 @@ impl Monmap {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Member {
-    pub(crate) name: String,
+pub struct Member {
+    pub name: String,
     /// The address, as `IP:PORT`.
-    pub(crate) address: Option<String>,
+    pub address: Option<String>,
     /// Whether the member's position in the monmap is known to be its rank.
-    pub(crate) has_known_rank: bool,
+    pub has_known_rank: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Quorum {
-    pub(crate) leader: Option<String>,
+pub struct Quorum {
+    pub leader: Option<String>,
     /// The number of monitors in the monmap.
-    pub(crate) size: Option<usize>,
-    pub(crate) epoch: Option<u64>,
-    pub(crate) age_secs: Option<u64>,
-    pub(crate) monmap: Option<Monmap>,
+    pub size: Option<usize>,
+    pub epoch: Option<u64>,
+    pub age_secs: Option<u64>,
+    pub monmap: Option<Monmap>,
     /// Whether the source is a health check, which can lag behind the last election.
-    pub(crate) is_from_health: bool,
+    pub is_from_health: bool,
     /// Whether the health check is an entry of the cluster log, even one whose time is unknown.
-    pub(crate) is_log_entry: bool,
+    pub is_log_entry: bool,
     /// Whether the source is the first line of the text that `ceph health` prints.
-    pub(crate) starts_health_output: bool,
+    pub starts_health_output: bool,
     /// Whether the source is one monitor's admin socket, which answers even when clients time out.
-    pub(crate) is_from_socket: bool,
+    pub is_from_socket: bool,
 }
 
 /// A monitor's response to `mon_status`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Answer {
-    pub(crate) state: State,
-    pub(crate) epoch: Option<u64>,
+pub struct Answer {
+    pub state: State,
+    pub epoch: Option<u64>,
     /// The monitors that this monitor has reached while probing, including itself.
-    pub(crate) reached_mons: Vec<String>,
-    pub(crate) monmap: Monmap,
+    pub reached_mons: Vec<String>,
+    pub monmap: Monmap,
 }
 
 /// Returns a placeholder name, such as `rank 2`, for a monitor that is known only by rank. The space prevents a
 /// collision with a real name.
-pub(crate) fn rank_placeholder(rank: impl std::fmt::Display) -> String {
+pub fn rank_placeholder(rank: impl std::fmt::Display) -> String {
     format!("rank {rank}")
 }
 
 /// Parses the rank from a name made by [`rank_placeholder`].
-pub(crate) fn parse_rank_placeholder(name: &str) -> Option<usize> {
+pub fn parse_rank_placeholder(name: &str) -> Option<usize> {
     name.strip_prefix("rank ")?.parse().ok()
 }
 
 /// Whether this is a name such as `noname-a`, which Ceph gives to an address in `mon_host`.
-pub(crate) fn is_ceph_placeholder(name: &str) -> bool {
+pub fn is_ceph_placeholder(name: &str) -> bool {
     name.strip_prefix("noname-").is_some_and(|suffix| suffix.trim_end_matches("-legacy").len() <= 2)
 }

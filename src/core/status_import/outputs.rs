@@ -23,7 +23,7 @@ const MAX_OUTPUTS: usize = 1_000;
 
 /// The parsed command outputs of one or more files.
 #[derive(Default)]
-pub(crate) struct Outputs {
+pub struct Outputs {
     entries: Vec<Output>,
     /// The location of a health check that mentions stretch mode. `ceph status` has no other sign of that mode.
     stretch_check_source: Option<Source>,
@@ -33,7 +33,7 @@ pub(crate) struct Outputs {
     pending_uses: Vec<OutputUse>,
     spans: Vec<(OutputSpan, OutputUse)>,
     /// The end of the text, if the outputs were read from one.
-    pub(crate) remainder: Option<Remainder>,
+    pub remainder: Option<Remainder>,
     /// While nested text is being scanned, the line of the file that contains it. Outputs in the nested text are
     /// reported at this line.
     pub(super) outer_line: Option<u32>,
@@ -50,7 +50,7 @@ struct Output {
 }
 
 impl Outputs {
-    pub(crate) fn from_text(text: &str) -> Self {
+    pub fn from_text(text: &str) -> Self {
         let mut outputs = Self::default();
         gather::scan_text(text, 0, &mut outputs);
         if !outputs.entries.is_empty() {
@@ -102,7 +102,7 @@ impl Outputs {
     }
 
     /// Adds the outputs of another file.
-    pub(crate) fn append(&mut self, other: Self) {
+    pub fn append(&mut self, other: Self) {
         let file_index = self.entries.last().map_or(0, |last| last.file_index + 1);
         self.entries.extend(other.entries.into_iter().map(|output| Output { file_index, ..output }));
         self.stretch_check_source = self.stretch_check_source.take().or(other.stretch_check_source);
@@ -115,7 +115,7 @@ impl Outputs {
     }
 
     /// Like [`Self::merge`], but takes the ranks, the leader and the release that the outputs omit from logs.
-    pub(crate) fn merge_with_logs(
+    pub fn merge_with_logs(
         &self,
         logged_ranks: &BTreeMap<String, u8>,
         logged_leader: Option<&str>,
@@ -163,7 +163,7 @@ impl Outputs {
     }
 
     /// Whether no output was found, not even a damaged one.
-    pub(crate) const fn is_empty(&self) -> bool {
+    pub const fn is_empty(&self) -> bool {
         self.entries.is_empty() && self.parse_error.is_none()
     }
 
@@ -183,7 +183,7 @@ impl Outputs {
     }
 
     /// Returns a warning for each kind of output that was ignored, with the line of its first occurrence.
-    pub(crate) fn ignored_output_warnings(&self) -> impl Iterator<Item = (Phrase, u64)> {
+    pub fn ignored_output_warnings(&self) -> impl Iterator<Item = (Phrase, u64)> {
         let mut warnings = Vec::new();
         let unknown_state = self.parsed_outputs().find(|(_, parsed)| parsed.has_unknown_state);
         if let Some(error) = &self.parse_error {
@@ -199,7 +199,7 @@ impl Outputs {
         warnings.into_iter()
     }
 
-    pub(crate) fn observations(&self, file: usize) -> Vec<Observation> {
+    pub fn observations(&self, file: usize) -> Vec<Observation> {
         self.entries.iter().flat_map(|output| output.observations(file)).chain(self.stretch_observation(file)).collect()
     }
 
@@ -258,7 +258,9 @@ impl Output {
 
 #[cfg(test)]
 mod tests {
-    use crate::input::document::parse_document;
+    use super::Outputs;
+    use crate::status_import::surroundings::strip_formatting;
+    use crate::status_import::whitespace;
 
     #[test]
     fn each_sample_is_attributed_to_its_commands() {
@@ -272,7 +274,7 @@ mod tests {
             let sample = std::mem::take(&mut sample_lines).join("\n");
             let Some((expected_commands, _)) = expected.split_once(" | ") else { continue };
 
-            let outputs = parse_document(&sample).expect(&sample).status_outputs;
+            let outputs = Outputs::from_text(&strip_formatting(&whitespace::normalize(&sample)));
             let usable_outputs = outputs.entries.iter().filter(|output| output.error().is_none());
             let mut commands: Vec<&str> = usable_outputs.map(|output| output.command).collect();
             commands.dedup();

@@ -69,7 +69,7 @@ fn find_error_line(text: &str) -> Option<u32> {
 }
 
 /// Appends advice on which command to run to a description of the input.
-pub(crate) fn with_next_step(description: impl Into<LocalizedText>) -> LocalizedText {
+pub fn with_next_step(description: impl Into<LocalizedText>) -> LocalizedText {
     Phrase::GivenThen.with("what", description.into()).with("instead", Phrase::GivenInstead)
 }
 

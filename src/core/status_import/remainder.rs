@@ -58,7 +58,7 @@ pub(super) enum OutputUse {
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) enum LineUse {
+pub enum LineUse {
     #[default]
     Unused,
     /// The line is part of an output that was parsed. Only the text after that output is kept.
@@ -67,9 +67,9 @@ pub(crate) enum LineUse {
     Rejected,
 }
 
-pub(crate) struct Remainder {
+pub struct Remainder {
     /// The last line of the newest status.
-    pub(crate) status_line: Option<u32>,
+    pub status_line: Option<u32>,
     /// The lines from `status_line` on, or all lines if there is no status.
     lines: Vec<(String, LineUse)>,
 }
@@ -120,7 +120,7 @@ impl Remainder {
     }
 
     /// Returns the text of a line that was not parsed. Blank lines at the end of the text may not have been kept.
-    pub(crate) fn line(&self, number: u64) -> (&str, LineUse) {
+    pub fn line(&self, number: u64) -> (&str, LineUse) {
         let index = number.checked_sub(self.status_line.unwrap_or(1).into());
         match index.and_then(|index| self.lines.get(index as usize)) {
             Some((text, line_use)) => (text, *line_use),
@@ -128,7 +128,7 @@ impl Remainder {
         }
     }
 
-    pub(crate) fn has_line(&self, line: &str) -> bool {
+    pub fn has_line(&self, line: &str) -> bool {
         self.lines.iter().any(|(text, _)| text.trim() == line)
     }
 
@@ -141,7 +141,7 @@ impl Remainder {
 
 /// Whether the line belongs to `ceph status`, `ceph mon stat`, `quorum_status` or `mon_status`, and is not one of the
 /// lines that follow the quorum.
-pub(crate) fn is_part_of_status(line: &str) -> bool {
+pub fn is_part_of_status(line: &str) -> bool {
     const JSON_FIELDS: [&str; 6] =
         ["\"rank\":", "\"health\":", "\"election_epoch\":", "\"quorum\":", "\"quorum_names\":", "\"monmap\":"];
     let is_service_line = line.starts_with("mon: ") && line.contains(" daemon");

@@ -5,7 +5,7 @@ use super::objects::has_unmatched_quote;
 use crate::text::colors::strip_colors;
 
 /// Returns the text with all recognized formatting removed.
-pub(crate) fn strip_formatting(text: &str) -> String {
+pub fn strip_formatting(text: &str) -> String {
     let mut text = strip_colors(text);
     if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|marker| text.contains(marker)) {
         text = decode_html_entities(strip_html_tags(&text));

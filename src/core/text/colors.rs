@@ -2,15 +2,15 @@
 
 use memchr::memchr;
 
-pub(crate) const ESCAPE: u8 = 0x1b;
+pub const ESCAPE: u8 = 0x1b;
 
 /// Removes escape sequences. Without its escape character, a color code is ordinary text, as in `rate(x[5m])`.
-pub(crate) fn strip_colors(text: &str) -> String {
+pub fn strip_colors(text: &str) -> String {
     // The conversion cannot fail, because removing ASCII bytes leaves valid UTF-8.
     String::from_utf8(strip_escapes(text.as_bytes())).unwrap_or_default()
 }
 
-pub(crate) fn strip_escapes(mut bytes: &[u8]) -> Vec<u8> {
+pub fn strip_escapes(mut bytes: &[u8]) -> Vec<u8> {
     let mut text = Vec::with_capacity(bytes.len());
     while let Some(start) = memchr(ESCAPE, bytes) {
         text.extend(&bytes[..start]);

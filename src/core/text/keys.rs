@@ -22,11 +22,11 @@ const HEADER_CHARS: usize = 16;
 /// Maximum number of characters to scan for one key. Every real key is shorter.
 const MAX_KEY_CHARS: usize = 128;
 
-pub(crate) fn contains_key(text: &[u8]) -> bool {
+pub fn contains_key(text: &[u8]) -> bool {
     find_key(text, 0).is_some()
 }
 
-pub(crate) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
+pub fn mask(text: &[u8]) -> Cow<'_, [u8]> {
     let mut masked_text = Vec::new();
     let mut last_key_end = 0;
     while let Some(key_range) = find_key(text, last_key_end) {

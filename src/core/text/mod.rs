@@ -32,7 +32,7 @@ mod ceph;
 mod cli;
 mod clock;
 mod code;
-pub(crate) mod colors;
+pub mod colors;
 mod comparison;
 mod diagnosis;
 mod document;
@@ -48,14 +48,14 @@ pub mod glossary;
 mod hash;
 mod hide;
 mod history;
-pub(crate) mod keys;
+pub mod keys;
 mod lang;
 mod legend;
 mod lesson;
 mod logs;
 mod overlays;
 mod page;
-pub(crate) mod passwords;
+pub mod passwords;
 mod paste;
 mod peers;
 mod phases;
@@ -68,7 +68,6 @@ mod settings;
 mod steps;
 mod template;
 mod troubleshoot;
-pub(crate) mod whitespace;
 mod xml;
 
 pub use catalog::parse_catalog;
@@ -126,7 +125,7 @@ pub struct Phrase {
 
 impl Phrase {
     /// Creates a phrase that has no id, and so is never translated.
-    pub(crate) const fn verbatim(template: &'static str) -> Self {
+    pub const fn verbatim(template: &'static str) -> Self {
         Self { id: "", english: template }
     }
 

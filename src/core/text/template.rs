@@ -32,7 +32,7 @@ impl LocalizedText {
     }
 
     /// Joins messages as in "a, b and c", with `conjunction` before the last.
-    pub(crate) fn list(mut items: impl ExactSizeIterator<Item = Self>, conjunction: Phrase) -> Self {
+    pub fn list(mut items: impl ExactSizeIterator<Item = Self>, conjunction: Phrase) -> Self {
         let Some(mut list) = items.next() else {
             return Phrase::verbatim("").into();
         };
@@ -72,12 +72,12 @@ impl LocalizedText {
         (before, after.unwrap_or_default())
     }
 
-    pub(crate) fn value(&self, name: &str) -> Option<&Arg> {
+    pub fn value(&self, name: &str) -> Option<&Arg> {
         self.arguments.iter().find(|(key, _)| *key == name).map(|(_, value)| value)
     }
 
     /// Replaces each text value, also in nested messages, with the result of `replace(placeholder, value)`.
-    pub(crate) fn replace_values(&mut self, replace: &dyn Fn(&str, &str) -> String) {
+    pub fn replace_values(&mut self, replace: &dyn Fn(&str, &str) -> String) {
         for (name, value) in &mut self.arguments {
             match value {
                 Arg::Text(text) => *text = replace(name, text),
@@ -87,7 +87,7 @@ impl LocalizedText {
     }
 
     /// Whether this message, or a message among its values, uses `phrase`.
-    pub(crate) fn contains(&self, phrase: Phrase) -> bool {
+    pub fn contains(&self, phrase: Phrase) -> bool {
         self.phrase == phrase
             || self.arguments.iter().any(|(_, value)| matches!(value, Arg::Nested(nested) if nested.contains(phrase)))
     }

@@ -6,7 +6,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::links::page_options::PANELS;
 use monscope_core::scenario::{By, Overlays, Scenario};
 use monscope_core::storage::{Policy, Work};
-use monscope_core::view::case::cluster_key;
+use monscope_diagnosis::troubleshoot::cluster_key;
 
 use super::current_mode;
 use super::last_run::LastRunClaim;

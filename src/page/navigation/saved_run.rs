@@ -8,7 +8,7 @@ use js_sys::{Reflect, decode_uri_component, encode_uri_component};
 use monscope_core::lesson::LessonPath;
 use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::{Scenario, parse};
-use monscope_core::view::case::cluster_key;
+use monscope_diagnosis::troubleshoot::cluster_key;
 use web_sys::window;
 
 use super::EntryState;

@@ -4,9 +4,9 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use monscope_core::page_url::Symptom;
-use monscope_core::shell::Method;
-use monscope_core::view::case::{Case, CaseReport, Variant};
 use monscope_core::view::recording::Recording;
+use monscope_diagnosis::shell::Method;
+use monscope_diagnosis::troubleshoot::{Case, CaseReport, Variant};
 use web_sys::File;
 
 use crate::protocol::Progress;

@@ -3,7 +3,7 @@
 use monscope_core::mon::Time;
 use monscope_core::scenario::{Origin, Scenario, parse};
 use monscope_core::text::Phrase;
-use monscope_core::view::case::{Simulation, cluster_key};
+use monscope_diagnosis::troubleshoot::{Simulation, cluster_key};
 use web_sys::Element;
 use yew::prelude::*;
 

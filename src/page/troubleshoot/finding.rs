@@ -1,13 +1,13 @@
 //! Renders findings and events, with their evidence and next steps.
 
-use monscope_core::diagnosis::{Confidence, LearnMore, Quote, Severity};
 use monscope_core::lesson::LessonPath;
 use monscope_core::mon::Time;
 use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::gallery;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::EvidenceLevel;
-use monscope_core::view::case::Entry;
+use monscope_diagnosis::findings::{Confidence, LearnMore, Quote, Severity};
+use monscope_diagnosis::troubleshoot::Entry;
 use yew::prelude::*;
 
 use super::parts::render_steps;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use monscope_core::mon::Time;
 use monscope_core::scenario::{Origin, Scenario, parse};
 use monscope_core::text::Phrase;
-use monscope_core::view::case::cluster_key;
+use monscope_diagnosis::troubleshoot::cluster_key;
 use yew::prelude::*;
 
 use super::intake::{prepare_document, text_file};

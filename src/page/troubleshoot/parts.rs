@@ -1,9 +1,9 @@
 //! UI elements that the troubleshooting start screen and report share.
 
-use monscope_core::diagnosis::NextStep;
-use monscope_core::shell::{Install, Method};
 use monscope_core::text::Phrase;
-use monscope_core::view::case::Variant;
+use monscope_diagnosis::findings::NextStep;
+use monscope_diagnosis::shell::{Install, Method};
+use monscope_diagnosis::troubleshoot::Variant;
 use yew::prelude::*;
 
 use crate::page::state::case::CaseChange;

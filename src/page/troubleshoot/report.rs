@@ -1,9 +1,9 @@
 //! The report on the open case, and the log of its events.
 
 use gloo_events::EventListener;
-use monscope_core::diagnosis::MonitorStatus;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::case::{CaseReport, Guide, Simulation, SimulationKind, Variant};
+use monscope_diagnosis::findings::MonitorStatus;
+use monscope_diagnosis::troubleshoot::{CaseReport, Guide, Simulation, SimulationKind, Variant};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, window};

@@ -2,9 +2,9 @@
 
 use js_sys::{Array, Uint8Array};
 use monscope_core::page_url::Symptom;
-use monscope_core::shell::Method;
 use monscope_core::text::Phrase;
-use monscope_core::view::case::Case;
+use monscope_diagnosis::shell::Method;
+use monscope_diagnosis::troubleshoot::Case;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use web_sys::{File, FilePropertyBag, Storage, window};

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use monscope_core::diagnosis::Report;
 use monscope_core::sim::{Trace, World};
 use monscope_core::{Action, MonId, Span, Time};
+use monscope_diagnosis::report::Report;
 use monscope_test_support::dice::Dice;
 
 use super::faults::monitor_name;

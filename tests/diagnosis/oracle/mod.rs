@@ -11,8 +11,8 @@ mod truth;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use monscope_core::diagnosis::Report;
 use monscope_core::text::Lang;
+use monscope_diagnosis::report::Report;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 

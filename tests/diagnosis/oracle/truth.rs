@@ -1,9 +1,10 @@
 //! Judges the verdict and the findings against the state of the simulator.
 
 use monscope_core::MonId;
-use monscope_core::diagnosis::{Confidence, Finding, QuorumState, Report};
 use monscope_core::mon::{Monitor, Rank, State};
 use monscope_core::sim::World;
+use monscope_diagnosis::findings::{Confidence, Finding, QuorumState};
+use monscope_diagnosis::report::Report;
 
 use super::faults::monitor_name;
 

@@ -5,7 +5,7 @@ use std::io::{self, Read};
 use std::path::Path;
 use std::process::Stdio;
 
-use monscope_core::shell::{Install, Method};
+use monscope_diagnosis::shell::{Install, Method};
 use tempfile::tempdir;
 
 use crate::{Output, capture, monscope};
@@ -60,7 +60,8 @@ fn multiple_cluster_folders_are_listed_in_the_error() {
 #[test]
 #[cfg(unix)]
 fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
-    use std::os::unix::{fs::PermissionsExt, process::CommandExt};
+    use std::os::unix::fs::PermissionsExt;
+    use std::os::unix::process::CommandExt;
     use std::process::Command;
     const NOBODY_ID: u32 = 65_534;
 

@@ -3,10 +3,10 @@
 use std::fs;
 use std::path::Path;
 
-use monscope_core::input::logs::TimeDefaults;
-use monscope_core::shell::Method;
 use monscope_core::text::Lang;
-use monscope_core::view::case::{Outcome, Session};
+use monscope_diagnosis::evidence::logs::TimeDefaults;
+use monscope_diagnosis::shell::Method;
+use monscope_diagnosis::troubleshoot::{Outcome, Session};
 use serde_json::{Value, json};
 
 use super::{capture, monscope};

@@ -8,8 +8,8 @@ pub struct FindingMark {
     pub monitor: u8,
     pub label: String,
     /// The id of the label's phrase.
-    pub(crate) label_id: String,
-    pub(crate) symbol: MarkSymbol,
+    pub label_id: String,
+    pub symbol: MarkSymbol,
     pub is_possible: bool,
     /// Whether the finding applies now. Inactive marks are included to keep the layout stable during playback.
     pub is_active: bool,
@@ -17,7 +17,7 @@ pub struct FindingMark {
 
 /// The icon of a finding's marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum MarkSymbol {
+pub enum MarkSymbol {
     Clock,
     Disk,
     /// A broken link from the marked monitor to the peer with the given index.

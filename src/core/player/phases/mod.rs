@@ -5,7 +5,7 @@
 
 mod burst;
 pub mod clock;
-pub(crate) mod finding_mark;
+pub mod finding_mark;
 pub(super) mod reader;
 pub mod time_lapse;
 

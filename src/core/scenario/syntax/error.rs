@@ -10,7 +10,7 @@ use crate::text::{Arg, Lang, LocalizedText, Phrase, passwords};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
     pub line: u32,
-    pub(crate) column: u32,
+    pub column: u32,
 }
 
 impl Position {

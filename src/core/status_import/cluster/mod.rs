@@ -6,13 +6,13 @@ mod ranks;
 mod scenario;
 mod view;
 
-pub(crate) use monmap::{choose_monmap, is_monmap_outdated, is_stray_solo_monmap, is_unrelated};
-pub(crate) use quorum::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims};
-pub(crate) use ranks::{Ranking, natural_sort_key, rank_members};
+pub use monmap::{choose_monmap, is_monmap_outdated, is_stray_solo_monmap, is_unrelated};
+pub use quorum::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims};
+pub use ranks::{Ranking, natural_sort_key, rank_members};
 pub(super) use scenario::derive_scenario;
-pub(crate) use view::ClusterView;
+pub use view::ClusterView;
 
 /// Whether both values are present and unequal.
-pub(crate) fn known_to_differ<T: PartialEq>(a: &Option<T>, b: &Option<T>) -> bool {
+pub fn known_to_differ<T: PartialEq>(a: &Option<T>, b: &Option<T>) -> bool {
     a.is_some() && b.is_some() && a != b
 }

@@ -4,7 +4,7 @@ use super::{ClusterView, QuorumClaim, StatusClaims, known_to_differ};
 use crate::status_import::observation::{Member, Monmap, is_ceph_placeholder};
 
 /// Whether this is the one-member monmap of a monitor that belongs to a larger cluster.
-pub(crate) fn is_stray_solo_monmap<O: ClusterView>(monmap: &Monmap, observations: &[O]) -> bool {
+pub fn is_stray_solo_monmap<O: ClusterView>(monmap: &Monmap, observations: &[O]) -> bool {
     let [member] = &monmap.members[..] else { return false };
     for (source, larger_monmap) in monmaps_with_sources(observations) {
         if larger_monmap.members.len() <= 1 || larger_monmap.member(&member.name).is_none() {
@@ -32,7 +32,7 @@ fn is_quorum_status<O: ClusterView>(observation: &O) -> bool {
 /// Whether this is the `mon_status` of a monitor in an unrelated cluster. A monitor that was merely created with the
 /// wrong fsid is not unrelated: its monmap lists only itself, members of `cluster_monmap`, or `noname-` placeholders
 /// from `mon_host`.
-pub(crate) fn is_unrelated<O: ClusterView>(observation: &O, cluster_monmap: Option<&Monmap>) -> bool {
+pub fn is_unrelated<O: ClusterView>(observation: &O, cluster_monmap: Option<&Monmap>) -> bool {
     let (Some(answer), Some(cluster_monmap)) = (observation.answer(), cluster_monmap) else { return false };
     let reported_monmap = &answer.monmap;
     let is_cluster_member = |member: &Member| {
@@ -48,7 +48,7 @@ pub(crate) fn is_unrelated<O: ClusterView>(observation: &O, cluster_monmap: Opti
 /// Whether the newest monmap in the input has other members than `status`, and may have replaced its monmap.
 ///
 /// A higher epoch decides that, unless the status has none, as with `ceph status`. See [`may_replace`] for that case.
-pub(crate) fn is_monmap_outdated<O: ClusterView>(status: &O, observations: &[O]) -> bool {
+pub fn is_monmap_outdated<O: ClusterView>(status: &O, observations: &[O]) -> bool {
     let Some(old) = status.monmap() else { return false };
     let monmaps = || monmaps_with_sources(observations).filter(|(_, new)| !known_to_differ(&new.fsid, &old.fsid));
     let Some(newest_epoch) = monmaps().filter_map(|(_, new)| new.epoch).max() else { return false };
@@ -78,7 +78,7 @@ fn may_replace<O: ClusterView>((source, new): (&O, &Monmap), (status, old): (&O,
 
 /// Picks the cluster (by fsid) that the observations support best, and returns its monmap with the highest epoch. Ties
 /// go to the most detailed monmap. A more recent `ceph status` with other members overrides that choice.
-pub(crate) fn choose_monmap<O: ClusterView>(observations: &[O]) -> Option<&Monmap> {
+pub fn choose_monmap<O: ClusterView>(observations: &[O]) -> Option<&Monmap> {
     let fsid = best_supported_fsid(observations);
     let candidates = || {
         nonempty_monmaps(observations).filter(|(_, monmap)| {

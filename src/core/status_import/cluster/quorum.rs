@@ -4,36 +4,36 @@ use super::{ClusterView, is_stray_solo_monmap, known_to_differ};
 use crate::status_import::observation::{Monmap, Quorum};
 
 /// How long after an election health checks can still report the previous quorum.
-pub(crate) const MAX_HEALTH_LAG_SECS: u64 = 60;
+pub const MAX_HEALTH_LAG_SECS: u64 = 60;
 
 /// A quorum as reported by one command output or log line. It may be outdated.
 #[derive(Clone)]
-pub(crate) struct QuorumClaim<'a, O> {
-    pub(crate) observation: &'a O,
+pub struct QuorumClaim<'a, O> {
+    pub observation: &'a O,
     /// The quorum's members. Empty if the output only proves that a quorum exists.
-    pub(crate) members: &'a [String],
-    pub(crate) leader: Option<&'a str>,
-    pub(crate) size: Option<usize>,
-    pub(crate) epoch: Option<u64>,
-    pub(crate) age_secs: Option<u64>,
+    pub members: &'a [String],
+    pub leader: Option<&'a str>,
+    pub size: Option<usize>,
+    pub epoch: Option<u64>,
+    pub age_secs: Option<u64>,
 }
 
 impl<'a, O: ClusterView> QuorumClaim<'a, O> {
-    pub(crate) fn from_observation(observation: &'a O) -> Option<Self> {
+    pub fn from_observation(observation: &'a O) -> Option<Self> {
         let Quorum { leader, size, epoch, age_secs, .. } = observation.quorum()?;
         let claim = Self::without_details(observation);
         Some(Self { leader: leader.as_deref(), size: *size, epoch: *epoch, age_secs: *age_secs, ..claim })
     }
 
-    pub(crate) fn without_details(observation: &'a O) -> Self {
+    pub fn without_details(observation: &'a O) -> Self {
         Self { observation, members: observation.monitors(), leader: None, size: None, epoch: None, age_secs: None }
     }
 
-    pub(crate) fn contains(&self, name: &str) -> bool {
+    pub fn contains(&self, name: &str) -> bool {
         self.members.iter().any(|member| member == name)
     }
 
-    pub(crate) fn has_same_members(&self, other: &Self) -> bool {
+    pub fn has_same_members(&self, other: &Self) -> bool {
         self.members.len() == other.members.len() && self.members.iter().all(|member| other.contains(member))
     }
 
@@ -50,7 +50,7 @@ impl<'a, O: ClusterView> QuorumClaim<'a, O> {
     }
 
     /// Whether the input establishes that this claim is more recent than `other`.
-    pub(crate) fn is_newer_than(&self, other: &Self) -> bool {
+    pub fn is_newer_than(&self, other: &Self) -> bool {
         if known_to_differ(&self.epoch, &other.epoch) {
             return self.epoch > other.epoch;
         }
@@ -62,7 +62,7 @@ impl<'a, O: ClusterView> QuorumClaim<'a, O> {
     }
 
     /// Whether a member's `mon_status` shows that it has since left this quorum.
-    pub(crate) fn is_ended_by(&self, status: &O) -> bool {
+    pub fn is_ended_by(&self, status: &O) -> bool {
         let Some(answer) = status.answer() else { return false };
         if answer.state.in_quorum() {
             return false;
@@ -76,7 +76,7 @@ impl<'a, O: ClusterView> QuorumClaim<'a, O> {
     }
 
     /// Whether the quorum comes from a health message.
-    pub(crate) fn is_from_health(&self) -> bool {
+    pub fn is_from_health(&self) -> bool {
         self.observation.quorum().is_some_and(|quorum| quorum.is_from_health)
     }
 
@@ -85,27 +85,27 @@ impl<'a, O: ClusterView> QuorumClaim<'a, O> {
         self.observation.quorum().is_some_and(|quorum| quorum.is_log_entry)
     }
 
-    pub(crate) fn is_from_socket(&self) -> bool {
+    pub fn is_from_socket(&self) -> bool {
         self.observation.quorum().is_some_and(|quorum| quorum.is_from_socket)
     }
 
-    pub(crate) fn is_from_log(&self) -> bool {
+    pub fn is_from_log(&self) -> bool {
         self.observation.has_timestamp()
     }
 }
 
 /// A view of the quorums reported by status commands, excluding logs and output from other clusters.
 #[derive(Clone)]
-pub(crate) struct StatusClaims<'a, O> {
-    pub(crate) observations: &'a [O],
-    pub(crate) monmap: Option<&'a Monmap>,
+pub struct StatusClaims<'a, O> {
+    pub observations: &'a [O],
+    pub monmap: Option<&'a Monmap>,
 }
 
 // Deriving it would require the observations to be `Copy`.
 impl<O: Clone> Copy for StatusClaims<'_, O> {}
 
 impl<'a, O: ClusterView> StatusClaims<'a, O> {
-    pub(crate) fn iter(self) -> impl Iterator<Item = QuorumClaim<'a, O>> {
+    pub fn iter(self) -> impl Iterator<Item = QuorumClaim<'a, O>> {
         let is_other_cluster = move |monmap: &Monmap| {
             self.monmap.is_some_and(|chosen_monmap| known_to_differ(&monmap.fsid, &chosen_monmap.fsid))
                 || is_stray_solo_monmap(monmap, self.observations)
@@ -120,7 +120,7 @@ impl<'a, O: ClusterView> StatusClaims<'a, O> {
 
     /// Returns the claim that best shows the current quorum. It prefers a claim that lists members, then status output
     /// to health checks, then the highest epoch, and then the last in the input.
-    pub(crate) fn newest(self) -> Option<QuorumClaim<'a, O>> {
+    pub fn newest(self) -> Option<QuorumClaim<'a, O>> {
         let is_cleared_check = |claim: &QuorumClaim<'_, O>| claim.is_logged_check() && self.may_have_cleared(claim);
         let candidates = self.iter().filter(|claim| !is_cleared_check(claim));
         let best = candidates.max_by_key(|claim| {
@@ -196,7 +196,7 @@ impl<'a, O: ClusterView> StatusClaims<'a, O> {
     }
 
     /// Fills in the claim's missing leader, size and age from other outputs that report the same quorum.
-    pub(crate) fn fill_in_details(self, mut claim: QuorumClaim<'a, O>) -> QuorumClaim<'a, O> {
+    pub fn fill_in_details(self, mut claim: QuorumClaim<'a, O>) -> QuorumClaim<'a, O> {
         for other_claim in self.iter() {
             if other_claim.repeats(&claim) {
                 claim.leader = claim.leader.or(other_claim.leader);

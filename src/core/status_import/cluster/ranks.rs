@@ -8,28 +8,25 @@ use crate::status_import::observation::{Member, Monmap};
 
 /// A named member of the monmap, with its rank.
 #[derive(Debug)]
-pub(crate) struct RankedMember {
-    pub(crate) name: String,
-    pub(crate) rank: u8,
+pub struct RankedMember {
+    pub name: String,
+    pub rank: u8,
     /// Whether `rank` is the only one that fits the input. If not, it is a guess that contradicts nothing.
-    pub(crate) is_known: bool,
+    pub is_known: bool,
 }
 
 /// The ranks of the monmap's members.
 #[derive(Debug)]
-pub(crate) struct Ranking {
+pub struct Ranking {
     /// The members in order of rank. Some output does not name those that are out of quorum, so there may be gaps.
-    pub(crate) members: Vec<RankedMember>,
+    pub members: Vec<RankedMember>,
     /// The size of the monmap.
     size: usize,
 }
 
 /// Ranks the members of the cluster that status output describes, and records the result in its monmaps. Returns `None`
 /// if the input has no such output.
-pub(crate) fn rank_members<O: ClusterView>(
-    observations: &mut [O],
-    logged_ranks: &BTreeMap<String, u8>,
-) -> Option<Ranking> {
+pub fn rank_members<O: ClusterView>(observations: &mut [O], logged_ranks: &BTreeMap<String, u8>) -> Option<Ranking> {
     if !observations.iter().any(O::is_status) {
         return None;
     }
@@ -67,7 +64,7 @@ impl Ranking {
 
     /// Whether a monitor that logs call only by `rank` may be a named member. With all members named, that goes for
     /// any rank, because the logs may be older than the monmap.
-    pub(crate) fn may_name(&self, rank: u8) -> bool {
+    pub fn may_name(&self, rank: u8) -> bool {
         self.names_all_members() || self.members.iter().any(|member| !member.is_known || member.rank == rank)
     }
 
@@ -216,7 +213,7 @@ fn assign_in_order<'a>(
 }
 
 /// Returns a key that sorts `node2` before `node10`.
-pub(crate) fn natural_sort_key(name: &str) -> Vec<(u64, String)> {
+pub fn natural_sort_key(name: &str) -> Vec<(u64, String)> {
     // Each part is a run of digits, which may be empty, and at most one other character.
     name.split_inclusive(|c: char| !c.is_ascii_digit())
         .map(|part| {

@@ -4,8 +4,8 @@ use crate::status_import::observation::{Answer, Monmap, Quorum, Source};
 
 /// What one command output or line says about the members of a cluster.
 ///
-/// The provided methods describe status output alone. A caller that also has timestamps or health checks overrides them.
-pub(crate) trait ClusterView: Clone {
+/// The provided methods describe status output alone. A type with timestamps or health checks overrides them.
+pub trait ClusterView: Clone {
     fn monitors(&self) -> &[String];
     fn source(&self) -> &Source;
     fn quorum(&self) -> Option<&Quorum>;

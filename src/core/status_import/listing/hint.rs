@@ -4,7 +4,7 @@ use crate::scenario::syntax::{Node, quoted};
 use crate::text::{LocalizedText, Phrase};
 
 /// Adds advice to `message` on which command's output to paste instead.
-pub(crate) fn with_advice(message: LocalizedText) -> LocalizedText {
+pub fn with_advice(message: LocalizedText) -> LocalizedText {
     message.with("instead", Phrase::PrintedInstead)
 }
 

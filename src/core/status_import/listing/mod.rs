@@ -1,6 +1,6 @@
 //! Defines `Listing`, the monitors and election settings parsed from one command's output.
 
-pub(crate) mod hint;
+pub mod hint;
 mod json;
 mod location;
 mod mon_stat;
@@ -19,7 +19,7 @@ use crate::text::{LocalizedText, Phrase};
 
 /// The monitors and settings from one command's output. Fields that the output omits are `None` or empty.
 #[derive(Clone, Default)]
-pub(crate) struct Listing {
+pub struct Listing {
     /// The command that printed the output; one of `IMPORT_COMMANDS`.
     pub(crate) command: &'static str,
     pub(crate) monmap_epoch: Option<u64>,
@@ -147,7 +147,7 @@ pub(super) fn is_printed_addr(text: &str) -> bool {
 
 /// Reduces a printed address to `host:port`, preferring the v1 address and dropping the nonce.
 /// `[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]` and `10.0.0.1:6789/0` both become `10.0.0.1:6789`.
-pub(crate) fn plain_addr(raw_addr: &str) -> String {
+pub fn plain_addr(raw_addr: &str) -> String {
     let addr_list = match raw_addr.strip_prefix('[') {
         Some(rest) if rest.starts_with('v') => rest.trim_end_matches(']'),
         _ => raw_addr,

@@ -10,9 +10,9 @@ use crate::player::phases::finding_mark::{FindingMark, MarkSymbol};
 
 /// A badge that shows a finding on a monitor, and the time ranges in which the badge is active.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct TimedMark {
-    pub(crate) mark: FindingMark,
-    pub(crate) spans: Vec<Range<u64>>,
+pub struct TimedMark {
+    pub mark: FindingMark,
+    pub spans: Vec<Range<u64>>,
 }
 
 impl TimedMark {

@@ -9,7 +9,7 @@ mod replay;
 mod scene;
 mod verdict;
 
-pub(crate) use marks::TimedMark;
+pub use marks::TimedMark;
 pub use replay::Replay;
 
 use std::cmp::Reverse;
@@ -26,41 +26,41 @@ const MAX_CAUSES_PER_ROW: usize = 8;
 
 /// How long the report's final state lasts in the recording. It directly follows the logs, because status output has no
 /// timestamp.
-pub(crate) const LATEST_STATE_DURATION_US: u64 = 1_000;
+pub const LATEST_STATE_DURATION_US: u64 = 1_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recording {
-    pub(crate) origin: Origin,
+    pub origin: Origin,
     /// The start of the recording, in microseconds since the Unix epoch.
-    pub(crate) start_us: i64,
-    pub(crate) end_us: u64,
-    pub(crate) names: Vec<String>,
-    pub(crate) monitors: Vec<Monitor>,
-    pub(crate) elections: Vec<Election>,
+    pub start_us: i64,
+    pub end_us: u64,
+    pub names: Vec<String>,
+    pub monitors: Vec<Monitor>,
+    pub elections: Vec<Election>,
     /// The logged votes, as `(time, voter, candidate)`.
-    pub(crate) votes: Vec<(u64, u8, u8)>,
+    pub votes: Vec<(u64, u8, u8)>,
     /// The start and end of each period with map updates blocked. The last outage may have no end.
-    pub(crate) outages: Vec<(u64, Option<u64>)>,
+    pub outages: Vec<(u64, Option<u64>)>,
     /// The connectivity changes, as `(time, pairs of monitors that cannot reach each other from then on)`.
-    pub(crate) cuts: Vec<(u64, Vec<(u8, u8)>)>,
+    pub cuts: Vec<(u64, Vec<(u8, u8)>)>,
     /// Groups of out-of-quorum monitors that are known to be able to reach each other.
-    pub(crate) groups: Vec<Vec<u8>>,
-    pub(crate) events: Vec<Event>,
+    pub groups: Vec<Vec<u8>>,
+    pub events: Vec<Event>,
     /// The final state from the diagnosis report, shown after the logs end. It uses the same monitor ids as this
     /// recording.
-    pub(crate) latest: Option<Box<Self>>,
+    pub latest: Option<Box<Self>>,
     /// Whether the evidence for the final state (`latest`) includes status output, rather than only logs.
-    pub(crate) has_status: bool,
-    pub(crate) marks: Vec<TimedMark>,
+    pub has_status: bool,
+    pub marks: Vec<TimedMark>,
     /// The `monscope lab` run behind this recording, which adds each monitor's own epoch, vote and leader. Not
     /// serialized, because the worker never produces one.
     #[serde(skip)]
-    pub(crate) real: Option<RealRun>,
+    pub real: Option<RealRun>,
 }
 
 /// The kind of input that a recording was built from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Origin {
+pub enum Origin {
     #[default]
     Logs,
     /// A diagnosis report, which describes the cluster at a single instant.
@@ -69,7 +69,7 @@ pub(crate) enum Origin {
 
 /// Whether the cluster has a quorum, according to a diagnosis report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum QuorumStatus {
+pub enum QuorumStatus {
     Present,
     Unstable,
     Lost,
@@ -78,35 +78,35 @@ pub(crate) enum QuorumStatus {
 
 /// The observed history of one monitor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Monitor {
+pub struct Monitor {
     /// The monitor's rank, or `None` if it is not in the monmap.
-    pub(crate) rank: Option<u8>,
+    pub rank: Option<u8>,
     /// Whether `rank` is the real rank. If not, the value only positions the monitor in the cluster view, and must not
     /// be shown.
-    pub(crate) is_rank_known: bool,
+    pub is_rank_known: bool,
     /// The epoch from the monitor's own status output.
-    pub(crate) epoch: Option<u32>,
+    pub epoch: Option<u32>,
     /// The monitor's states in time order. Each period lasts until the next one starts.
-    pub(crate) periods: Vec<Period>,
+    pub periods: Vec<Period>,
     /// The times at which the monitor left with `quorum exit` (`true`) or took part again (`false`).
-    pub(crate) exits: Vec<(u64, bool)>,
+    pub exits: Vec<(u64, bool)>,
     /// The times at which the monitor's process started.
-    pub(crate) starts: Vec<u64>,
+    pub starts: Vec<u64>,
     /// The times at which the monitor stopped or went silent.
-    pub(crate) stops: Vec<u64>,
+    pub stops: Vec<u64>,
 }
 
 /// A period that a monitor spent in one state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Period {
-    pub(crate) start_us: u64,
-    pub(crate) status: Status,
-    pub(crate) certainty: EvidenceLevel,
+pub struct Period {
+    pub start_us: u64,
+    pub status: Status,
+    pub certainty: EvidenceLevel,
 }
 
 /// A monitor's state, as far as the evidence shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Status {
+pub enum Status {
     Leader,
     Peon,
     Electing,
@@ -125,7 +125,7 @@ pub(crate) enum Status {
 }
 
 impl Status {
-    pub(crate) const fn is_in_quorum(self) -> bool {
+    pub const fn is_in_quorum(self) -> bool {
         matches!(self, Self::Leader | Self::Peon)
     }
 
@@ -143,28 +143,28 @@ impl Status {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Election {
-    pub(crate) at: u64,
-    pub(crate) won_at: Option<u64>,
-    pub(crate) winner: Option<u8>,
+pub struct Election {
+    pub at: u64,
+    pub won_at: Option<u64>,
+    pub winner: Option<u8>,
     /// The members of the resulting quorum. Empty if they are unknown.
-    pub(crate) quorum: Vec<u8>,
-    pub(crate) epoch: Option<u32>,
+    pub quorum: Vec<u8>,
+    pub epoch: Option<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Event {
-    pub(crate) at: u64,
+pub struct Event {
+    pub at: u64,
     /// Whether the event was logged or inferred.
-    pub(crate) known: EvidenceLevel,
-    pub(crate) text: String,
+    pub known: EvidenceLevel,
+    pub text: String,
     /// The kind of incident. `None` for the call and the result of an election.
-    pub(crate) incident: Option<String>,
-    pub(crate) monitors: Vec<u8>,
+    pub incident: Option<String>,
+    pub monitors: Vec<u8>,
     /// The index of the event that caused this one.
-    pub(crate) cause: Option<usize>,
+    pub cause: Option<usize>,
     /// The log lines quoted as evidence.
-    pub(crate) lines: Vec<QuotedLine>,
+    pub lines: Vec<QuotedLine>,
 }
 
 /// Returns the items that start at or before `now`. `items` must be sorted by start time.
@@ -195,7 +195,7 @@ impl Recording {
 
     /// Returns the time at which the report's final state takes over from the logs, or `None` if there is no such
     /// state.
-    pub(super) fn latest_state_start_us(&self) -> Option<u64> {
+    pub fn latest_state_start_us(&self) -> Option<u64> {
         self.latest.as_ref().map(|_| self.end_us.saturating_sub(LATEST_STATE_DURATION_US) + 1)
     }
 

@@ -17,7 +17,7 @@ const TYPICAL_ELECTION_TIME: Span = Span::from_secs(2);
 
 impl Monitor {
     /// Returns the monitor's state at `now`, and whether that state was logged or inferred.
-    pub(crate) fn status_at(&self, now: Time) -> (Status, EvidenceLevel) {
+    pub fn status_at(&self, now: Time) -> (Status, EvidenceLevel) {
         let (status, certainty) = match items_up_to(&self.periods, now, |period| period.start_us).last() {
             Some(period) => (period.status, period.certainty),
             None => (Status::Unknown, EvidenceLevel::Unknown),

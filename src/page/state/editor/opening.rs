@@ -6,7 +6,7 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Phrase;
-use monscope_core::view::case::cluster_key;
+use monscope_diagnosis::troubleshoot::cluster_key;
 use wasm_bindgen_futures::spawn_local;
 
 use super::{EDITOR_TAB, EditSession, SavedDraft, fingerprint, is_unchanged_run_of};

@@ -1,0 +1,288 @@
+//! Ends a file: parses the text that is not a log, attributes observations to monitors, and records the file's errors.
+
+use std::collections::BTreeMap;
+
+use monscope_core::input::document::{self, FoundScenario};
+use monscope_core::input::scenario_text::is_lone_sentence;
+use monscope_core::scenario::Scenario;
+use monscope_core::scenario::syntax::{DocError, Position};
+use monscope_core::status_import::Outputs;
+use monscope_core::status_import::listing::hint::with_advice;
+use monscope_core::status_import::observation::Source;
+use monscope_core::text::{LocalizedText, Phrase};
+
+use super::gaps::FileText;
+use super::{Collector, OpenFile, own_file_warning, unusable_input_error};
+use crate::evidence::file_names::{self, FileNameHints};
+use crate::evidence::gaps::{Gap, GapKind};
+use crate::evidence::observation::{Fact, Observation};
+use crate::evidence::{detail, install, scenario_evidence};
+use crate::files::Problem;
+use crate::files::encoding::error_in_exported_scenario;
+
+/// What has been found in the file that is ending.
+struct FileResult {
+    index: usize,
+    observations: Vec<Observation>,
+    /// The error to report if the file turns out to be of no use.
+    error: Option<DocError>,
+    text: FileText,
+}
+
+impl Collector {
+    pub(super) fn end_file(&mut self, problem: Option<Problem>) {
+        let parsed_log = self.log_reader.end_file(problem.as_ref());
+        if let Some(copy) = &mut self.masked_copy {
+            copy.set_problem(problem.as_ref());
+        }
+
+        let mut file = std::mem::take(&mut self.current_file);
+        let index = self.evidence.files.len().saturating_sub(1);
+        if file.is_skipped {
+            self.problems.push((index, own_file_warning()));
+            return;
+        }
+
+        if let Some(name) = parsed_log.guessed_writer {
+            self.guessed_monitors.push((index, name));
+        }
+        if file.has_ceph_log {
+            self.ceph_log_files.push(index);
+        }
+        self.rank_by_name.extend(parsed_log.ranks);
+        self.watches.extend(parsed_log.watches.into_iter().map(|watch| (index, watch)));
+
+        let mut result =
+            FileResult { index, observations: parsed_log.observations, error: None, text: FileText::Unread };
+        self.parse_remaining_text(&mut file, &mut result);
+        self.add_gaps(&file, &result.text, problem.as_ref(), !result.observations.is_empty());
+
+        if let Some(host) = parsed_log.host {
+            self.guess_monitor(&host, &result.observations);
+        }
+        let path = self.evidence.files.last().cloned().unwrap_or_default();
+        let hints = file_names::parse(&path);
+        let is_log = file.has_ceph_log || hints.as_ref().is_some_and(|hints| hints.is_log);
+        if !is_log && problem.is_none() {
+            self.attribute_output(&path, hints.as_ref(), &file, &mut result);
+        }
+
+        // Report an empty file as an error unless it is a log, because log rotation leaves empty logs.
+        if file.text_line_count == 0 && !is_log {
+            result.error = Some(unusable_input_error(Phrase::GivenEmpty));
+        }
+        self.record_result(result, problem_message(problem, &file));
+    }
+
+    /// Adds the file's observations and at most one error. A problem with reading the file takes precedence.
+    fn record_result(&mut self, mut result: FileResult, read_problem: Option<LocalizedText>) {
+        if let Some(message) = read_problem {
+            self.problems.push((result.index, DocError::new(Position::NOWHERE, message)));
+        } else if let Some(error) = result.error {
+            self.deferred_errors.push((result.index, error));
+        }
+        self.evidence.observations.append(&mut result.observations);
+    }
+
+    /// Parses the scenario of an exported web page, or else the lines that are not entries of a Ceph log.
+    fn parse_remaining_text(&mut self, file: &mut OpenFile, result: &mut FileResult) {
+        let exported_scenario = match file.exported_page.finish().transpose() {
+            Ok(exported_scenario) => exported_scenario,
+            Err(error) => {
+                result.error = Some(error);
+                return;
+            }
+        };
+        if file.status_text.is_too_long {
+            result.error = Some(unusable_input_error(Phrase::GivenLong));
+            return;
+        }
+        if file.text_line_count == 0 || file.is_other_daemon_log {
+            result.text = FileText::Irrelevant;
+            return;
+        }
+
+        let is_exported_page = exported_scenario.is_some();
+        let text = match exported_scenario {
+            Some(text) => document::mask_secret_keys(&text).unwrap_or(text),
+            None => file.status_text.take(),
+        };
+        if is_exported_page {
+            file.encoding_error = error_in_exported_scenario(&text, file.encoding_error.take());
+        }
+        install::detect(&text, &mut self.evidence.install);
+        self.parse_document(&text, is_exported_page, file, result);
+    }
+
+    /// Adds the status output or the scenario in `text` to `result`.
+    fn parse_document(&mut self, text: &str, is_exported_page: bool, file: &OpenFile, result: &mut FileResult) {
+        let (found_scenario, mut outputs) = document::find_or_derive_scenario(text);
+        let mut observations: Vec<_> = outputs.observations(result.index).into_iter().map(Observation::from).collect();
+        mark_socket_replies(&mut observations, text);
+        for mut observation in detail::observe_output(text, result.index) {
+            if matches!(observation.fact, Fact::StepResult(_)) {
+                observation.source.line = file.status_text.file_line(observation.source.line);
+                self.follow_up_observations.push(observation);
+            } else {
+                observations.push(observation);
+            }
+        }
+
+        self.report_ignored_outputs(&outputs, file, &observations, result);
+        if outputs.is_empty() && document::claims_to_be_scenario(text) {
+            result.text = FileText::Irrelevant;
+        } else if let Some(remainder) = outputs.remainder.take() {
+            result.text = FileText::Parsed(remainder);
+        }
+
+        if file.status_text.has_dropped_lines && outputs.is_empty() {
+            // Report the input as too long: lines were dropped, so the remaining text is not a complete document.
+            result.error = Some(unusable_input_error(Phrase::InputLongText));
+        } else {
+            match found_scenario {
+                Ok(FoundScenario::Derived(_)) => {}
+                Ok(FoundScenario::Written(_)) if is_lone_sentence(text) => {
+                    result.error = Some(unusable_input_error(Phrase::InputUnknownLine.with("count", 1_u64)));
+                }
+                Ok(FoundScenario::Written(_)) if file.encoding_error.is_some() => {
+                    result.error.clone_from(&file.encoding_error);
+                    observations.clear();
+                    result.observations.clear();
+                }
+                Ok(FoundScenario::Written(scenario)) => {
+                    if !file.has_ceph_log
+                        && let Some(copy) = &mut self.masked_copy
+                    {
+                        copy.mark_scenario();
+                    }
+                    observations = self.add_scenario(scenario, is_exported_page, result.index);
+                    // This error is reported only if the scenario yields no observations.
+                    result.error = Some(unusable_input_error(Phrase::InputScenario));
+                    // Discard anything parsed as a log message, because a scenario's notes may merely quote Ceph's
+                    // messages.
+                    result.observations.clear();
+                }
+                Err(_) if file.encoding_error.is_some() && !file.is_log() && document::resembles_scenario(text) => {
+                    result.error.clone_from(&file.encoding_error);
+                }
+                Err(parse_error) => {
+                    self.first_parse_error.get_or_insert_with(|| parse_error.clone());
+                    result.error = Some(explain_parse_error(parse_error, text, file, &outputs));
+                }
+            }
+        }
+
+        for mut observation in observations {
+            observation.source.line = file.status_text.file_line(observation.source.line);
+            result.observations.push(observation);
+        }
+        self.outputs.append(outputs);
+    }
+
+    /// Warns about each output that was ignored, if the rest of the file is used.
+    fn report_ignored_outputs(
+        &mut self,
+        outputs: &Outputs,
+        file: &OpenFile,
+        observations: &[Observation],
+        result: &FileResult,
+    ) {
+        if observations.is_empty() && result.observations.is_empty() {
+            return;
+        }
+        for (phrase, line) in outputs.ignored_output_warnings() {
+            let warning = phrase.with("line", file.status_text.file_line(line));
+            self.problems.push((result.index, DocError::new(Position::NOWHERE, warning)));
+        }
+    }
+
+    /// Records that a file is a scenario, and returns the observations that describe the scenario.
+    fn add_scenario(&mut self, scenario: Scenario, is_exported_page: bool, file_index: usize) -> Vec<Observation> {
+        let mut observations = scenario_evidence::scenario_observations(&scenario);
+        for observation in &mut observations {
+            observation.source.file = file_index;
+        }
+
+        if is_exported_page {
+            self.exported_page_files.push(file_index);
+        } else if !observations.is_empty() {
+            self.evidence.gaps.push(Gap::in_file(GapKind::Scenario, file_index));
+        }
+        self.scenario.get_or_insert(scenario);
+        observations
+    }
+
+    /// Attributes a command's output, or the lack of it, to the monitor or command that the file is named after.
+    fn attribute_output(
+        &mut self,
+        path: &str,
+        hints: Option<&FileNameHints<'_>>,
+        file: &OpenFile,
+        result: &mut FileResult,
+    ) {
+        let is_empty_output = !file.has_output && !file_names::is_standard_error(path);
+        if is_empty_output && file_names::is_cluster_command_output(path) {
+            self.empty_output_files.push(result.index);
+        }
+
+        let Some(hints) = hints else { return };
+        if is_empty_output {
+            let source = Source { file: result.index, ..Source::default() };
+            let no_answer = Observation::new(Fact::NoAnswer, vec![hints.monitor.to_owned()], source);
+            if hints.is_explicit_monitor {
+                result.observations.push(no_answer);
+            } else {
+                self.tentative_observations.push(no_answer);
+            }
+        }
+        if !hints.is_explicit_monitor {
+            self.guess_monitor(hints.monitor, &result.observations);
+        }
+    }
+
+    /// Tentatively attributes the observations about an unnamed monitor to `name`.
+    fn guess_monitor(&mut self, name: &str, observations: &[Observation]) {
+        for observation in observations.iter().filter(|observation| observation.monitors == [""]) {
+            self.tentative_observations.push(Observation { monitors: vec![name.to_owned()], ..observation.clone() });
+        }
+    }
+}
+
+/// Marks the quorums that came from an admin socket. For `quorum_status`, only the pasted command shows that.
+fn mark_socket_replies(observations: &mut [Observation], text: &str) {
+    let commands: BTreeMap<u64, &str> = (1..).zip(text.lines()).filter(|(_, line)| line.contains("ceph ")).collect();
+    for Observation { fact, reporter, source, .. } in observations {
+        if let Fact::Quorum(quorum) = fact {
+            let command = commands.range(..=source.line).next_back().map_or("", |(_, command)| command);
+            // Only a quorum from `mon_status` has a reporter. `ceph tell` requests that status over the network.
+            let is_socket_mon_status = reporter.is_some() && !command.contains(" tell ");
+            let is_socket_quorum_status = command.contains("daemon") && command.contains("quorum_status");
+            quorum.is_from_socket = is_socket_mon_status || is_socket_quorum_status;
+        }
+    }
+}
+
+/// Chooses the error to show for a text that yields no scenario.
+fn explain_parse_error(parse_error: DocError, text: &str, file: &OpenFile, outputs: &Outputs) -> DocError {
+    // Do not describe a log by its keywords, because it can quote anything.
+    let is_unrecognized = (file.is_log() && outputs.is_empty()) || parse_error.message.contains(Phrase::GivenNothing);
+    if is_unrecognized {
+        let phrase = if file.text_line_count == 1 { Phrase::InputUnknownLine } else { Phrase::InputUnknownLines };
+        return unusable_input_error(phrase.with("count", file.text_line_count));
+    }
+    // Do not report unrelated JSON as an invalid scenario.
+    if outputs.is_empty() && document::only_resembles_scenario(text) {
+        return DocError::new(Position::NOWHERE, with_advice(Phrase::PrintedNeither.into()));
+    }
+    parse_error
+}
+
+/// Returns the reason why all or part of a file was not read, if any.
+fn problem_message(problem: Option<Problem>, file: &OpenFile) -> Option<LocalizedText> {
+    match problem {
+        Some(Problem::Unsupported(message)) => Some(message),
+        Some(Problem::Truncated) => Some(Phrase::InputTruncated.into()),
+        Some(Problem::Damaged) => Some(Phrase::InputDamaged.into()),
+        None => file.report_filter.first_line_number.map(|line| Phrase::InputOwnReport.with("line", line)),
+    }
+}

@@ -1,0 +1,76 @@
+//! Rules that report planned changes: restarts, added or removed monitors, and new election settings.
+
+use monscope_core::text::Phrase;
+
+use super::Confidence::Observed;
+use super::Severity::Note;
+use super::steps::{Step, step};
+use super::{Context, Detection, Detector, Rule};
+use crate::evidence::logs::Kind;
+use crate::evidence::observation::{Fact, Message, Observation};
+use crate::evidence::timeline::{ClusterChange, SettingChange};
+use crate::findings::Cause;
+use crate::findings::monitor::Monitor;
+use crate::shell::Command::MonDump;
+
+const SHOW_MONMAP: Step = step(Phrase::StepShowMonmap, &[MonDump]);
+
+pub(super) const RULES: &[Rule] = &[
+    Rule::warning(Cause::Maintenance, Phrase::Maintenance, Detector::Monitor(detect_maintenance), &[])
+        .explains(&[Kind::Shutdown])
+        .plural_title(Phrase::MaintenancePlural)
+        .severity(Note),
+    monmap_change_rule(Cause::MonitorAdded, Phrase::MonitorAdded, Detector::Monitor(detect_addition)),
+    monmap_change_rule(Cause::MonitorRemoved, Phrase::MonitorRemoved, Detector::Monitor(detect_removal)),
+    monmap_change_rule(Cause::ElectionSettings, Phrase::SettingStrategy, Detector::Cluster(detect_setting_changes)),
+];
+
+const fn monmap_change_rule(cause: Cause, title: Phrase, detector: Detector) -> Rule {
+    Rule::warning(cause, title, detector, &[SHOW_MONMAP])
+        .explains(&[Kind::Monmap])
+        .with_likely_cause(Phrase::MonmapChangeLikely)
+        .severity(Note)
+}
+
+fn detect_maintenance<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    if !monitor.is_healthy_member() {
+        return None;
+    }
+    Detection::for_monitor(monitor, Observed, monitor.messages(&[Message::Terminated]))
+}
+
+fn detect_addition<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let addition = monitor.find_latest(|fact| *fact == Fact::Change(ClusterChange::Added))?;
+    let title = if monitor.is_healthy_member() { Phrase::MonitorAddedJoined } else { Phrase::MonitorAdded };
+    Some(Detection::for_monitor(monitor, Observed, vec![addition])?.with_title(title))
+}
+
+fn detect_removal<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    if context.has_found_for(monitor.name, &[Cause::Removed]) {
+        return None;
+    }
+    let removal = monitor.find_latest(|fact| *fact == Fact::Change(ClusterChange::Removed))?;
+    Detection::for_monitor(monitor, Observed, vec![removal])
+}
+
+fn detect_setting_changes<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let mut detections: Vec<_> = context.cluster.observations.iter().filter_map(detect_setting_change).collect();
+    // List the changes chronologically, because a later one may undo an earlier one.
+    detections.sort_by_key(|detection| detection.evidence[0].at());
+    detections
+}
+
+fn detect_setting_change(change: &Observation) -> Option<Detection<'_>> {
+    let Fact::Change(ClusterChange::Setting(setting)) = change.fact else { return None };
+    let title = match setting {
+        SettingChange::Strategy => Phrase::SettingStrategy,
+        SettingChange::LeaderDisallowed => Phrase::SettingLeaderDisallowed,
+        SettingChange::LeaderAllowed => Phrase::SettingLeaderAllowed,
+        SettingChange::StretchEnabled => Phrase::SettingStretchEnabled,
+        SettingChange::StretchDisabled => Phrase::SettingStretchDisabled,
+        SettingChange::Tiebreaker => Phrase::SettingTiebreaker,
+        SettingChange::Location => Phrase::SettingLocation,
+    };
+    let monitors = change.monitors.iter().map(String::as_str).collect();
+    Some(Detection::new(monitors, Observed, vec![change]).with_title(title))
+}

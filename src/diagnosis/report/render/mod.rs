@@ -1,0 +1,56 @@
+//! Renders reports, and decides which sections all formats show. `why --format json` serializes the report directly.
+
+mod json_lines;
+mod markdown;
+pub mod text;
+
+use monscope_core::text::{Lang, Phrase};
+
+use super::events::EventList;
+use super::{Report, RestartPlan};
+use crate::findings::{Finding, MonitorStatus, QuorumState, Quote};
+
+impl Report {
+    /// Returns whether findings should precede the quorum verdict, because the verdict is uninformative.
+    pub(crate) fn findings_come_first(&self) -> bool {
+        (self.quorum.state == QuorumState::Unknown && !self.findings.is_empty())
+            || (self.is_fault_outside_monitors() && self.quorum.members.is_empty())
+    }
+
+    /// Returns the restart plan, unless the problem is outside the monitors, where a restart would not help.
+    pub(crate) fn shown_restart_plan(&self) -> Option<&RestartPlan> {
+        if self.is_fault_outside_monitors() { None } else { self.restart_plan.as_ref() }
+    }
+
+    fn shown_monitors(&self) -> &[MonitorStatus] {
+        if self.is_fault_outside_monitors() { &[] } else { &self.monitors }
+    }
+
+    /// Returns the events to show, or `None` if there are no elections or unexplained incidents.
+    fn shown_events(&self, lang: Lang) -> Option<EventList<'_>> {
+        let list = self.event_list(lang)?;
+        let election_summary = &self.events[0];
+        if election_summary.episode.count == 0 && list.events.is_empty() { None } else { Some(list) }
+    }
+
+    /// Returns the notes to show. The note that names the assumed leader is omitted unless a restart plan is shown.
+    fn shown_notes(&self) -> impl Iterator<Item = &String> {
+        let hidden_index = if self.shown_restart_plan().is_some() { None } else { self.leader_guess_index };
+        self.notes.iter().enumerate().filter(move |(index, _)| Some(*index) != hidden_index).map(|(_, note)| note)
+    }
+}
+
+/// Returns a finding's likely cause, time and confidence as (label, text) pairs.
+fn labeled_facts(finding: &Finding, lang: Lang) -> impl Iterator<Item = (&'static str, &str)> {
+    let facts = [
+        (Phrase::ReportLikely, finding.likely.as_deref()),
+        (Phrase::ReportWhen, finding.when.as_ref().map(|when| when.text.as_str())),
+        (Phrase::ReportConfidence, Some(finding.confidence.label(lang))),
+    ];
+    facts.into_iter().filter_map(move |(label, text)| Some((lang.text(label), text?)))
+}
+
+fn format_quote(quote: &Quote, lang: Lang) -> String {
+    let parts = [quote.location(), quote.text.clone(), quote.repetitions(lang).unwrap_or_default()];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("  ")
+}
