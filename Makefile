@@ -29,8 +29,8 @@ quick_wasm := --profile wasm-quick --target wasm32-unknown-unknown --features we
 cargo_test := cargo test --locked --no-default-features
 native_benches := --bench core --bench calls --bench logs --bench scaling --bench sweep
 # Unlike the profile test-fast, this reuses the dependencies that `cargo test` has built.
-optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monscope-page monscope-test-support \
-	monscope-mon-test-support)
+optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monscope-core-tests \
+	monscope-test-support monscope-mon-test-support)
 
 # The end-to-end tests that catch the most bugs. `make test-page-long` runs the rest.
 quick_page := $(patsubst %,./%.test.mjs,address cluster code compare drafts editor episodes figure figure-steps \

@@ -16,7 +16,7 @@ use monscope_test_support::cases::scaled;
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 
 fn course_dir() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("www/course")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../www/course")
 }
 
 fn script(name: &str) -> String {

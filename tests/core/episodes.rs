@@ -114,7 +114,7 @@ fn explanations_match_the_transcript() {
         while !episodes.search_repair_slice(&player) {}
         episodes.repair_label(&player, lang).iter().for_each(|label| out += &format!("  > {label}\n"));
     }
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/core/episodes/transcript.txt");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/episodes/transcript.txt");
     if std::env::var_os("UPDATE").is_some() {
         std::fs::write(path, &out).expect("the transcript");
     }

@@ -20,7 +20,7 @@ const SEEDS: u64 = 12;
 
 fn data_path(name: &str) -> PathBuf {
     let root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
-    root.join("tests/core/field").join(name)
+    root.join("field").join(name)
 }
 
 fn runs() -> Vec<Run> {

@@ -48,7 +48,7 @@ use monscope_diagnosis::report::{Report, diagnose};
 type File = (String, Vec<u8>);
 
 fn fixture_path(relative: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/diagnosis").join(relative)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(relative)
 }
 
 /// Loads a file, or every file in a folder. The returned names do not include the folder.

@@ -18,7 +18,7 @@ mod times;
 mod truth;
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use monscope_core::text::Lang;
 use monscope_diagnosis::evidence::logs::{Election, Episode, Kind, Reason, Run, TimeDefaults, Window};
@@ -28,7 +28,7 @@ use monscope_diagnosis::report::full_reports;
 use serde_json::Value;
 
 fn fixtures_dir() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/logs")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
 }
 
 fn load(path: &str) -> Vec<u8> {
