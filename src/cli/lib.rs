@@ -31,7 +31,7 @@ use clap::CommandFactory;
 
 use args::{Cli, Command};
 use error::{Error, Result};
-pub use picture::{scenes, theme};
+pub use picture::theme;
 pub use site::Site;
 
 /// Runs the command given in the arguments of this process.

@@ -1,6 +1,5 @@
 //! The cluster view's layout: at every size, nothing is clipped and nothing overlaps a label.
 
-pub(crate) use monscope_cli::scenes;
 use monscope_core::text::Lang;
 use monscope_core::view::draw::Anchor;
 use monscope_core::view::image;
@@ -8,6 +7,8 @@ use monscope_core::view::stage::display::{DrawnMonitor, StagePicture};
 use monscope_core::view::stage::label::Detail;
 use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
 use monscope_core::view::stage::scene::Scene;
+
+use super::scenes;
 
 const SIZES: [(f32, f32); 6] =
     [(864.0, 620.0), (1056.0, 860.0), (504.0, 384.0), (360.0, 300.0), (416.0, 196.0), (320.0, 280.0)];

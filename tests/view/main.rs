@@ -20,6 +20,7 @@ mod outage;
 mod overlays;
 mod practice;
 mod releases;
+mod scenes;
 mod sentences;
 mod sites;
 mod source;

@@ -13,7 +13,7 @@ use monscope_core::view::timeline::{
     Delivery, Facts, Flight, Folding, Landmark, MarkKind, Notes, Scale, Step, TimelineView, TimelineViewport, ZOOM_ONE,
 };
 
-use super::layout::scenes;
+use super::scenes;
 
 const IMAGE_OPTIONS: ImageOptions = ImageOptions {
     width: 864.0,

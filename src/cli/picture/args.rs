@@ -68,9 +68,6 @@ pub(crate) struct Args {
     /// Draw the preview that the page plays while it loads
     #[arg(long, hide = true)]
     pub(super) for_page: bool,
-    /// The number of monitors in a synthetic cluster (`made-up:NAME`), used to test the layout
-    #[arg(long, hide = true, value_parser = value_parser!(u8).range(1..=31))]
-    pub(super) monitors: Option<u8>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -86,8 +83,6 @@ pub(super) enum PictureKind {
     Animation,
     Slides,
     Sequence,
-    /// A synthetic cluster (`made-up:NAME`), for testing the layout.
-    LayoutSample,
     /// The cluster with its legend and timeline.
     Full,
     Timeline,
@@ -102,8 +97,6 @@ impl Args {
             PictureKind::Slides
         } else if self.sequence {
             PictureKind::Sequence
-        } else if self.sample_name().is_some() {
-            PictureKind::LayoutSample
         } else if self.whole {
             PictureKind::Full
         } else if self.strip {
@@ -113,20 +106,13 @@ impl Args {
         }
     }
 
-    pub(super) fn sample_name(&self) -> Option<&str> {
-        if self.scenario.is_file() {
-            return None;
-        }
-        self.scenario.to_str()?.strip_prefix("made-up:")
-    }
-
     pub(super) fn is_dark(&self) -> bool {
         self.dark || self.theme == Some(Theme::Dark)
     }
 
     /// Returns a warning for each option that does not apply. These are not errors, because the picture can be drawn.
     pub(super) fn unused_option_warnings(&self) -> Vec<String> {
-        use PictureKind::{Animation, Cluster, Full, LayoutSample, Sequence, Slides, Timeline};
+        use PictureKind::{Animation, Cluster, Full, Sequence, Slides, Timeline};
 
         let kind = self.kind();
         let kind_phrase = match kind {
@@ -134,7 +120,6 @@ impl Args {
             Animation => "with `--moving`",
             Slides => "with `--steps`",
             Sequence => "with `--sequence`",
-            LayoutSample => "on a layout sample",
             Full => "with `--whole`",
             Timeline => "with `--strip`",
             Cluster => "on a static image",
@@ -142,9 +127,6 @@ impl Args {
         let mut warnings: Vec<_> =
             self.unused_options().map(|name| format!("`{name}` has no effect {kind_phrase}")).collect();
 
-        if self.monitors.is_some() && kind != LayoutSample {
-            warnings.push("`--monitors` has no effect: the scenario sets the number of monitors".into());
-        }
         if self.size.is_some() && self.width.is_some() && !matches!(kind, Slides | Sequence) {
             let (ignored_option, used_option) =
                 if kind == Animation { ("--size", "--width") } else { ("--width", "--size") };
@@ -154,13 +136,12 @@ impl Args {
     }
 
     fn unused_options(&self) -> impl Iterator<Item = &'static str> {
-        use PictureKind::{Animation, Cluster, Full, LayoutSample, Sequence, Slides, Timeline};
+        use PictureKind::{Animation, Cluster, Full, Sequence, Slides, Timeline};
 
         let kind = self.kind();
         // Each row is (option name, whether it was given, whether it applies to this kind of picture).
         let options = [
-            ("--at", self.at.is_some(), !matches!(kind, Slides | LayoutSample | Sequence) && !self.for_page),
-            ("--seed", self.seed.is_some(), kind != LayoutSample),
+            ("--at", self.at.is_some(), !matches!(kind, Slides | Sequence) && !self.for_page),
             ("--size", self.size.is_some(), !matches!(kind, Slides | Sequence)),
             ("--width", self.width.is_some(), kind != Slides),
             ("--theme", self.theme.is_some(), !self.for_page),

@@ -2,7 +2,6 @@
 
 mod args;
 mod render;
-pub mod scenes;
 mod slides;
 pub mod theme;
 
@@ -28,8 +27,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
 
     let kind = args.kind();
-    let mut scenario =
-        if kind == PictureKind::LayoutSample { Scenario::of(0) } else { input::load_scenario(&args.scenario, lang)? };
+    let mut scenario = input::load_scenario(&args.scenario, lang)?;
     if let Some(seed) = args.seed {
         scenario.seed = seed;
     }

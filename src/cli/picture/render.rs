@@ -14,7 +14,7 @@ use monscope_core::view::stage::scene::Scene;
 use monscope_core::view::{caption, draw, timeline};
 
 use super::args::{Args, PictureKind, Theme};
-use super::{scenes, theme};
+use super::theme;
 use crate::error::{Error, Result};
 use crate::run::simulation::limit_warning;
 
@@ -28,7 +28,6 @@ const DEFAULT_ANIMATION_WIDTH: u16 = 680;
 const DEFAULT_SEQUENCE_WIDTH: u16 = 700;
 /// Close to the proportions of the page's stage, so that the monitors move little when the cluster replaces a preview.
 const PREVIEW_SIZE: (u16, u16) = (760, 480);
-const DEFAULT_SAMPLE_MONITORS: u8 = 5;
 
 /// The maximum number of keyframes in an animation. Bounds memory use, because the position of every timer and message
 /// is stored at every step.
@@ -83,10 +82,6 @@ impl<'a> Renderer<'a> {
             reduced_motion: false,
             lang: self.lang,
         };
-        if let Some(name) = self.args.sample_name() {
-            let scene = scenes::scene(name, self.args.monitors.unwrap_or(DEFAULT_SAMPLE_MONITORS));
-            return image::ring(&scene, &options);
-        }
 
         let at = self.image_time();
         let player = self.play_to(at);

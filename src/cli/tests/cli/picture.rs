@@ -6,8 +6,7 @@ use crate::{capture, monscope, run, run_with_stdin, stdout_of};
 
 #[test]
 fn every_option_changes_the_result_or_gets_a_warning() -> io::Result<()> {
-    let options = "--at 9s,--size 500x400,--width 500,--theme dark,--dark,--notes,--whole,--strip,--from 2s,--to 2s,\
-        --monitors 9";
+    let options = "--at 9s,--size 500x400,--width 500,--theme dark,--dark,--notes,--whole,--strip,--from 2s,--to 2s";
     for mode_args in ["", " --whole", " --strip", " --moving", " --for-page", " --steps slides"] {
         let draw = |option: &str| -> io::Result<_> {
             let folder = tempfile::tempdir()?;

@@ -1,4 +1,4 @@
-//! Synthetic scenes for sample pictures and layout tests.
+//! Synthetic scenes for the layout tests.
 
 use monscope_core::mon::{Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
 use monscope_core::scenario::By;
@@ -83,7 +83,7 @@ fn add_message(scene: &mut Scene, kind: Kind, from: u8, to: u8, progress_permill
 }
 
 /// Builds the synthetic scene with the given name. Any unknown name selects the election scene.
-pub fn scene(name: &str, monitor_count: u8) -> Scene {
+pub(crate) fn scene(name: &str, monitor_count: u8) -> Scene {
     let mut scene = Scene { now: NOW, ..Scene::default() };
     scene.monitors = (0..monitor_count).map(|i| monitor_scene(i, State::Probing, 4)).collect();
     match name {
