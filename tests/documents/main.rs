@@ -19,6 +19,7 @@ mod links;
 mod loose;
 mod manual;
 mod mistakes;
+mod panels;
 mod pasted;
 mod remarks;
 mod sections;

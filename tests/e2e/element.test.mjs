@@ -472,7 +472,8 @@ test("two hundred elements come and go, and leave nothing", SLOW_VARIANT, () =>
 test("an element in a text column has the height for each panel that it can show", () =>
   withBody("<mon-scope></mon-scope>", async (page) => {
     const source = readFileSync(new URL("../../src/core/scenario/links/page_options.rs", import.meta.url), "utf8");
-    const parts = [...source.matchAll(/^ {4}\("(\w+)", Panel::/gm)].map(([, id]) => id);
+    const variants = source.slice(source.indexOf("pub enum Panel"), source.indexOf("impl Panel"));
+    const parts = [...variants.matchAll(/^ {8}\w+ => "(\w+)",$/gm)].map(([, id]) => id);
     const panels = parts.filter((id) => !["stage", "transport", "timeline"].includes(id));
     assert.ok(panels.includes("code"));
     await told(page, "ready");

@@ -22,7 +22,7 @@ const LABELS = {
 const OFF = /^(0|false|no|off)$/;
 /** Any of these turns the first screen off; see `opens_first_screen` in src/core/page_url/opening.rs. */
 const FULL_PAGE_PARAMS = "t autoplay panel show event embed present mode practice".split(" ");
-const PANELS = /why|code|sequence|inspect|log|what/;
+const PANELS = /why|code|sequence|inspect|log/;
 
 /**
  * What is to be seen, as far as that can be told before the cluster is there.

@@ -4,7 +4,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::PageUrl;
 use super::punctuation::protect_final_period;
-use crate::scenario::links::page_options::{MonRef, PANELS, Panel, Theme};
+use crate::scenario::links::page_options::{MonRef, Panel, Theme};
 use crate::scenario::links::share_link::encode_document;
 use crate::scenario::syntax::Number;
 
@@ -68,7 +68,7 @@ impl PageUrl {
             ("autoplay", self.autoplay.map(format_flag)),
             ("speed", self.speed_milli.map(|speed| Number::thousandths(speed.into()).to_string())),
             ("show", self.show.as_deref().map(format_panels)),
-            ("panel", self.panel.map(|item| panel_name(item).to_owned())),
+            ("panel", self.panel.map(|item| Panel::name(item).to_owned())),
             ("mon", self.mon.as_ref().map(format_monitor)),
             ("event", format_number(self.event)),
             ("theme", (self.theme != Theme::Auto).then(|| self.theme.name().to_owned())),
@@ -95,12 +95,8 @@ pub(super) fn with_prefix(prefix: char, url_part: &str) -> String {
     if url_part.is_empty() { String::new() } else { format!("{prefix}{url_part}") }
 }
 
-fn panel_name(panel: Panel) -> &'static str {
-    PANELS.iter().find(|(_, other)| *other == panel).map_or("", |(name, _)| name)
-}
-
 fn format_panels(panels: &[Panel]) -> String {
-    panels.iter().copied().map(panel_name).collect::<Vec<_>>().join(",")
+    panels.iter().copied().map(Panel::name).collect::<Vec<_>>().join(",")
 }
 
 /// Formats a monitor reference. A name that looks like a number gets the `mon.` prefix.

@@ -7,7 +7,7 @@ use super::url_pair::UrlPair;
 use super::{Mode, PageUrl, Symptom};
 use crate::mon::Time;
 use crate::scenario::links::page_options::{
-    PANELS, Panel, find_built_in_slug, invalid_value_error, option_error, parse_choice, parse_flag, parse_monitor,
+    Panel, find_built_in_slug, invalid_value_error, option_error, parse_choice, parse_flag, parse_monitor,
     parse_number, parse_seed, parse_theme, percent_decode, unknown_value_error,
 };
 use crate::scenario::links::share_link;
@@ -148,25 +148,19 @@ impl PageUrl {
 
     /// Sets the panels to show. Keeps the valid names, and returns an error for the first unknown one.
     fn set_visible_panels(&mut self, value: &str) -> Result<(), DocError> {
-        // Exclude the editor, the last entry of `PANELS`, because it is available only in the full page.
-        let selectable_panels = &PANELS[..PANELS.len() - 1];
-        // Mark the panels by index, so that the result has no duplicates and is in the order of `PANELS`.
-        let mut is_selected_by_index = [false; PANELS.len()];
-        let mut result = Ok(());
-        for panel_name in value.split(',').map(str::trim).filter(|panel_name| !panel_name.is_empty()) {
-            if let Some(index) = selectable_panels.iter().position(|(name, _)| *name == panel_name) {
-                is_selected_by_index[index] = true;
-            } else if result.is_ok() {
-                let valid_names: Vec<&str> = selectable_panels.iter().map(|(name, _)| *name).collect();
-                result = Err(unknown_value_error("show", Phrase::LinkPart, panel_name, &valid_names));
-            }
+        let mut panels = Panel::showable();
+        let valid_names: Vec<&str> = panels.iter().map(|panel| panel.name()).collect();
+        let names: Vec<&str> = value.split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
+
+        panels.retain(|panel| names.contains(&panel.name()));
+        if !panels.is_empty() {
+            self.show = Some(panels);
         }
 
-        if is_selected_by_index.contains(&true) {
-            let panels = PANELS.iter().zip(is_selected_by_index).filter(|(_, is_selected)| *is_selected);
-            self.show = Some(panels.map(|((_, panel), _)| *panel).collect());
+        match names.iter().find(|name| !valid_names.contains(name)) {
+            Some(name) => Err(unknown_value_error("show", Phrase::LinkPart, name, &valid_names)),
+            None => Ok(()),
         }
-        result
     }
 }
 
@@ -185,13 +179,10 @@ fn is_replaced_by_fragment(pair: &UrlPair<'_>, pairs: &[UrlPair<'_>]) -> bool {
     pairs.iter().any(|other| other.is_in_fragment && rival_names.contains(&other.name))
 }
 
-/// Parses the name of any panel except the first three: the cluster view, the playback controls and the timeline.
 fn parse_side_panel(value: &str) -> Result<Panel, DocError> {
-    let side_panels = &PANELS[3..];
-    let names: Vec<&str> = side_panels.iter().map(|(name, _)| *name).collect();
-    let index = parse_choice("panel", Phrase::LinkPanel, value, &names)?;
-    let (_, panel) = side_panels[index];
-    Ok(panel)
+    let tabs = Panel::tabs();
+    let names: Vec<&str> = tabs.iter().map(|panel| panel.name()).collect();
+    Ok(tabs[parse_choice("panel", Phrase::LinkPanel, value, &names)?])
 }
 
 fn parse_count(name: &str, value: &str) -> Result<u32, DocError> {

@@ -5,7 +5,7 @@ use proptest::test_runner::RngSeed;
 use super::{AddressBar, ExportedPage, Mode, PageUrl, Symptom};
 use crate::mon::Time;
 use crate::scenario::gallery::GALLERY;
-use crate::scenario::links::page_options::{MonRef, PANELS, Theme};
+use crate::scenario::links::page_options::{MonRef, Panel, Theme};
 use crate::test_cases::scaled;
 use crate::text::Lang;
 
@@ -34,15 +34,15 @@ prop_compose! {
         (seed, at, events, event) in any::<(Option<u64>, Option<u32>, Option<u32>, Option<u32>)>(),
         (autoplay, waits_at_notes, embed, presents) in any::<(Option<bool>, Option<bool>, bool, bool)>(),
         speed_milli in proptest::option::of(10..100_000_u32),
-        show in proptest::option::of(proptest::sample::subsequence(&PANELS[..PANELS.len() - 1], 1..4)),
-        panel in maybe(&PANELS[3..]),
+        show in proptest::option::of(proptest::sample::subsequence(Panel::showable(), 1..4)),
+        panel in proptest::option::of(proptest::sample::select(Panel::tabs())),
         mon in maybe(&[MonRef::Rank(2), MonRef::Name("oak".to_owned()), MonRef::Name("7".to_owned())]),
         theme in proptest::sample::select(Theme::ALL.to_vec()),
     ) -> PageUrl {
         PageUrl {
             at: at.map(|micros| Time(micros.into())),
-            show: show.map(|parts| parts.iter().map(|(_, part)| *part).collect()),
-            panel: panel.map(|(_, panel)| panel),
+            show,
+            panel,
             seed, events, event, autoplay, waits_at_notes, embed, is_presentation: presents, speed_milli, mon, theme,
             ..PageUrl::default()
         }

@@ -3,7 +3,7 @@
 use monscope_core::lesson::Lesson;
 use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::player::Player;
-use monscope_core::scenario::links::page_options::PANELS;
+use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::scenario::{By, Overlays, Scenario};
 use monscope_core::storage::{Policy, Work};
 use monscope_diagnosis::troubleshoot::cluster_key;
@@ -136,7 +136,7 @@ impl Autosave {
             autoplay: Some(run.is_playing()),
             speed_milli: run.real_time_speed(),
             waits_at_notes: Some(run.story().pauses_at_notes()),
-            panel: PANELS.iter().find(|(id, _)| *id == page.tab).map(|(_, panel)| *panel),
+            panel: Panel::from_name(page.tab),
             ..PageUrl::default()
         };
         old_scenario

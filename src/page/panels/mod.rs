@@ -16,7 +16,7 @@ pub(super) mod settings;
 pub(super) mod votes;
 pub(super) mod why;
 
-use monscope_core::scenario::links::page_options::{PANELS as URL_PANELS, Panel};
+use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::Phrase;
 use yew::prelude::*;
 
@@ -35,12 +35,6 @@ pub(super) struct PanelEntry {
 pub(super) const PANELS: [&PanelEntry; 6] =
     [&why::PANEL, &code::PANEL, &sequence::PANEL, &editor::PANEL, &inspect::PANEL, &log::PANEL];
 
-/// Returns the value that selects this panel in the `panel` and `show` URL parameters, if there is one.
-pub(super) fn url_panel_for_id(id: &str) -> Option<Panel> {
-    let entry = URL_PANELS.iter().find(|(name, _)| *name == id);
-    entry.map(|(_, panel)| *panel)
-}
-
 /// Returns the panels that the page currently offers.
 pub(super) fn available_panels(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
     PANELS.into_iter().filter(|panel| is_available(page, panel))
@@ -50,7 +44,7 @@ fn is_available(page: &PageHandle, panel: &PanelEntry) -> bool {
     if panel.id == editor::PANEL.id && page.run.story().is_shown() {
         return false;
     }
-    let Some(part) = url_panel_for_id(panel.id) else { return false };
+    let Some(part) = Panel::from_name(panel.id) else { return false };
 
     // Why links to the code, even where `show` does not list it.
     let is_linked = part == Panel::Code && page.tab == code::PANEL.id && page.parts.has(Panel::Why);

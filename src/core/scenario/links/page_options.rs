@@ -9,33 +9,39 @@ use crate::scenario::syntax::{DocError, Number, Position, quoted, shorten};
 use crate::scenario::{Scenario, gallery};
 use crate::text::Phrase;
 
-/// A part of the page that an option can show or select.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Panel {
-    /// The cluster view.
-    Stage,
-    /// The playback controls.
-    Transport,
-    Timeline,
-    Why,
-    Inspect,
-    Log,
-    Sequence,
-    Editor,
-    Code,
+named! {
+    /// A part of the page that an option can show or select.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+    pub enum Panel by name {
+        /// The cluster view.
+        Stage => "stage",
+        /// The playback controls.
+        Transport => "transport",
+        Timeline => "timeline",
+        Why => "why",
+        Inspect => "inspect",
+        Log => "log",
+        Sequence => "sequence",
+        Code => "code",
+        Editor => "editor",
+    }
 }
 
-pub const PANELS: &[(&str, Panel)] = &[
-    ("stage", Panel::Stage),
-    ("transport", Panel::Transport),
-    ("timeline", Panel::Timeline),
-    ("why", Panel::Why),
-    ("inspect", Panel::Inspect),
-    ("log", Panel::Log),
-    ("sequence", Panel::Sequence),
-    ("code", Panel::Code),
-    ("editor", Panel::Editor),
-];
+impl Panel {
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|panel| panel.name() == name)
+    }
+
+    /// The panels that have a tab, which the option `panel` selects.
+    pub fn tabs() -> Vec<Self> {
+        Self::ALL.into_iter().filter(|panel| !matches!(panel, Self::Stage | Self::Transport | Self::Timeline)).collect()
+    }
+
+    /// The parts that the option `show` accepts. The editor is available only in the full page.
+    pub fn showable() -> Vec<Self> {
+        Self::ALL.into_iter().filter(|panel| *panel != Self::Editor).collect()
+    }
+}
 
 named! {
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

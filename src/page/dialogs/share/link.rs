@@ -6,7 +6,7 @@ use monscope_core::mon::MonId;
 use monscope_core::page_url::PageUrl;
 use monscope_core::player::Player;
 use monscope_core::scenario::links::hosting::is_local_hostname;
-use monscope_core::scenario::links::page_options::{MonRef, PANELS};
+use monscope_core::scenario::links::page_options::{MonRef, Panel};
 use monscope_core::share::{Opening, Shared};
 use monscope_core::sim::EventId;
 use monscope_core::view::wording::Line;
@@ -65,7 +65,7 @@ pub(crate) fn link_options(page: &PageHandle, shared: &Shared) -> PageUrl {
         PageUrl {
             speed_milli: page.run.real_time_speed(),
             show: page.parts.requested_panels.clone(),
-            panel: if is_default_panel { None } else { panels::url_panel_for_id(page.tab) },
+            panel: if is_default_panel { None } else { Panel::from_name(page.tab) },
             mon: if page.view == View::Run { mon.map(|mon| name_in_link(player, mon)) } else { None },
             event: if inspects_second_run { None } else { event.map(EventId::get) },
             theme: page.theme,
@@ -92,8 +92,7 @@ fn name_in_link(player: &Player, mon: MonId) -> MonRef {
 
 /// Opens the panel and selects the monitor and event that a link names. Shows an error for an unknown monitor.
 pub(crate) fn apply_selection(options: &PageUrl, run: &RunHandle, ui: &mut UiState) {
-    let panel = PANELS.iter().find(|(_, panel)| Some(*panel) == options.panel);
-    ui.tab = panel.map_or("", |(id, _)| id);
+    ui.tab = options.panel.map_or("", Panel::name);
 
     run.with_player(|player| {
         let mon_lookup = options.mon.as_ref().map(|mon| mon.find(player.scenario()));
