@@ -1,4 +1,6 @@
 //! Finds the faults that keep a cluster stuck, by simulating it without them.
+//!
+//! If that is inconclusive or takes too long, the conclusion lists every fault in force.
 
 use super::conclusion::Outcome;
 use super::fault::Fault;

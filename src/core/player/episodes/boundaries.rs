@@ -1,4 +1,7 @@
 //! Finds where episodes begin: at an action, or where the cluster leaves a concluded state without one.
+//!
+//! Simultaneous actions share an episode, as do actions during an outage that the monitors have not detected yet, and
+//! the intermediate repetitions of a frequent action.
 
 use super::conclusion::Outcome;
 use super::forecast::{longest_timeout, quiet_period};

@@ -1,4 +1,7 @@
 //! Chooses the captions that continuous playback leaves enough time to read.
+//!
+//! It omits Recover, repeated proposals and timeouts, and any caption that would be replaced too soon. Figures, images
+//! and a paused page show the caption of every phase.
 
 use super::step::{Step, StepKind};
 use crate::mon::{Span, Time};

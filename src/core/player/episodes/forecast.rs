@@ -1,4 +1,9 @@
 //! Simulates a cluster without further actions until its outcome is known, and collects evidence for the cause.
+//!
+//! A state counts as the outcome once it has lasted for a quiet period, which is longer under the `connectivity`
+//! strategy, whose scores drift slowly. A quorum needs less time if it has all running monitors, because none is left
+//! to disturb it, or if a random fault is in force. A victory after two quiet periods means that elections are
+//! repeating. Without `admit_outsider`, the forecast also waits for an ignored monitor to reach the quorum's epoch.
 
 use super::MonSet;
 use super::boundaries::MAX_REPETITION_DISTANCE;

@@ -1,4 +1,7 @@
 //! Playback that gives each phase a fixed time on screen, however long it lasts in the simulation.
+//!
+//! A phase gets longer if its messages need more time, and a brief Detect or Wait gets less. A round without a victory
+//! plays faster, and playback after an episode's conclusion is in real time.
 
 use std::num::NonZeroU32;
 

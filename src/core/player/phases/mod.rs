@@ -2,6 +2,9 @@
 //!
 //! Phases are monscope's summary of a run, not states of Ceph. Where a phase begins can depend on what happens later,
 //! so [`Phases`] runs a copy of the simulation ahead of the player, and `reader` classifies the copy's events.
+//!
+//! A phase usually starts at its first message. Detect starts at a fault that a timeout later detects, Vote at the
+//! first ack to the leading candidate, Wait at the last message's arrival, and Recover at the last victory's arrival.
 
 mod burst;
 pub mod clock;
