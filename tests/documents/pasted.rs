@@ -150,7 +150,7 @@ fn observed_states(evidence: &Evidence) -> Vec<String> {
 #[test]
 fn every_command_of_every_release_is_read() {
     for (sample, expected) in load_cases("pasted/variants.txt") {
-        // A unit test in `input::status::outputs` checks the first column, which lists the commands.
+        // A unit test in `status_import::outputs` checks the first column, which lists the commands.
         let expected = expected.split_once(" | ").map_or(expected.as_str(), |(_, cluster)| cluster);
         assert_eq!(summarize_sample(&sample), expected, "{sample}");
     }

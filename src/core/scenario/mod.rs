@@ -6,7 +6,7 @@
 //! ```
 //!
 //! Both formats are parsed into the same value tree, which a single reader converts to a [`Scenario`]. Errors carry a
-//! line and column, and for JSON also a path. Ceph's output is parsed in `input`.
+//! line and column, and for JSON also a path. Ceph's output is parsed in `status_import`.
 
 mod anonymize;
 mod ceph_limits;
@@ -31,7 +31,8 @@ pub use anonymize::{PLACEHOLDER_FSID, is_placeholder_name, is_uuid, placeholder_
 pub use hide::{Concept, ConceptSet, Hide};
 pub use model::*;
 pub use overlays::{Overlay, Overlays};
-pub use rank_order::{addr_key, rank_order};
+pub use rank_order::addr_key;
+pub(crate) use rank_order::rank_order;
 pub(crate) use release::{connectivity_caveat, release_note, rule_names, rules_off_notice};
 pub use variant::Change;
 

@@ -44,7 +44,7 @@ impl Scenario {
 }
 
 /// Returns the initial monmap members in rank order, followed by the other monitors.
-pub fn rank_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
+pub(crate) fn rank_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
     let mut ids = ordered_mon_ids(monitors, order);
     ids.sort_by_cached_key(|id| u64::from(!monitors[id.index()].is_member));
     ids

@@ -1,7 +1,7 @@
-//! Parses the output of Ceph's commands, even when it is embedded in an email, a ticket or another tool's log.
+//! Turns the output of Ceph's commands into a scenario, even inside an email, a ticket or another tool's log.
 //!
 //! `surroundings` strips the enclosing text. `gather` then finds the output of each command, and `commands` parses it
-//! into observations and lists of monitors.
+//! into observations and lists of monitors. `cluster` chooses one monmap and one quorum, and derives the scenario.
 
 pub mod cluster;
 mod commands;
@@ -20,12 +20,13 @@ pub(crate) mod whitespace;
 mod xml;
 mod yaml;
 
-pub use listing::{Listing, plain_addr as plain_address};
+use listing::Listing;
+pub use listing::plain_addr as plain_address;
 pub use outputs::Outputs;
 pub use remainder::{LineUse, Remainder, is_part_of_status};
 
 use crate::scenario::syntax::Value;
-use crate::status_import::observation::Monmap;
+use observation::Monmap;
 
 /// Returns the first JSON object or list in a text. Nothing is pruned, so the caller must limit the size of the text.
 pub(super) fn first_json_value(text: &str) -> Option<Value> {

@@ -4,7 +4,7 @@
 //! Input is pushed in chunks and nothing here does I/O, so the same code runs in the CLI and in a browser's worker.
 
 mod archive;
-pub(super) mod encoding;
+pub(crate) mod encoding;
 mod format;
 mod gzip;
 mod json_records;

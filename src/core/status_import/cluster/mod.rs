@@ -8,7 +8,8 @@ mod view;
 
 pub use monmap::{choose_monmap, is_monmap_outdated, is_stray_solo_monmap, is_unrelated};
 pub use quorum::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims};
-pub use ranks::{Ranking, natural_sort_key, rank_members};
+pub(super) use ranks::natural_sort_key;
+pub use ranks::{Ranking, rank_members};
 pub(super) use scenario::derive_scenario;
 pub use view::ClusterView;
 

@@ -213,7 +213,7 @@ fn assign_in_order<'a>(
 }
 
 /// Returns a key that sorts `node2` before `node10`.
-pub fn natural_sort_key(name: &str) -> Vec<(u64, String)> {
+pub(crate) fn natural_sort_key(name: &str) -> Vec<(u64, String)> {
     // Each part is a run of digits, which may be empty, and at most one other character.
     name.split_inclusive(|c: char| !c.is_ascii_digit())
         .map(|part| {
