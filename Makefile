@@ -41,8 +41,9 @@ sampled_page = $(shell cd tests/e2e && grep -l variants.mjs ./*.test.mjs)
 sphinx_tests = $(env) PYTHONPATH=target/embed/python "$$SPHINX_PYTHON" -m unittest discover -s tests/sphinx
 page_tests = cd tests/e2e && node --test --test-concurrency=2 --test-reporter=spec
 
-help: ## list the main targets
-	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1	\2/p' Makefile | expand -t 18
+help:
+	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1	\2/p' Makefile | expand -t 15
+	@echo 'CONTRIBUTING.md describes the other targets.'
 
 run: setup-run ## install missing tools, build the page and open it in the browser
 	$(env) cargo run --locked --package monscope --profile quick --features quick-page
@@ -66,21 +67,21 @@ test-all: setup-test-all tests/e2e/node_modules/.complete ## also run the linter
 	@echo 'All tests passed.'
 
 test-long: setup release try test-install test-optimized test-variants test-browsers test-classroom
-test-long: bench-smoke test-exhaustive ## test the optimized page, the packages and other browsers; run slow searches
+test-long: bench-smoke test-exhaustive
 
 test-exhaustive:
 	$(env) $(cargo_test) --lib -- --ignored
 	$(env) $(cargo_test) $(optimised_tests) --test core --test exhaustive -- --ignored --skip find_a_branch
 
-setup: setup-all ## install the tools for all tests
+setup: setup-all
 
 setup-%:
 	@.ci/setup $*
 
-build: setup-build ## build the optimized page into dist/
+build: setup-build
 	$(env) trunk build --release --locked
 
-build-quick: setup-dist ## build the page for the tests into dist/: the same files, but larger wasm
+build-quick: setup-dist
 	$(env) MONSCOPE_FULL_SITE=1 trunk build --cargo-profile wasm-quick --locked
 
 # With QUICK=1, this target and those that depend on it use the quick build.
@@ -93,34 +94,34 @@ book: setup-docs dist ## build docs/ as an mdBook into target/book, and check it
 	.ci/links book
 	target/bin/monscope check target/book target/dist/monscope-*/
 
-figures: ## redraw the images in docs/primer, docs/election and docs/experiments
+figures:
 	$(env) UPDATE=1 cargo test --locked --package monscope-cli --test cli ::the_figures
 
-links: ## check the links and anchors of the Markdown files
+links:
 	.ci/links markdown
 
-notices: setup-notices ## update the third-party license notices after a change to Cargo.lock
+notices: setup-notices
 	$(env) cargo fetch --locked
 	$(env) cargo about generate --frozen --fail --manifest-path src/app/Cargo.toml --features notices \
 		--config .ci/notices/about.toml --output-file www/page/THIRD-PARTY-NOTICES.txt .ci/notices/template.hbs
 
-release: dist book ## build all release files into one folder, with checksums
+release: dist book
 	.ci/release
 
-try: ## install and test the packages from `make release` in an empty folder
+try:
 	.ci/try
 
-test-install: ## test `cargo install --git` on a toolchain without the wasm target
+test-install:
 	.ci/try-install
 
-test-sphinx: ## test the Sphinx extension, and `monscope check` on built sites; needs `make examples`
+test-sphinx:
 	$(sphinx_tests)
 
-examples: setup-docs dist ## build the main example sites in examples/embed
+examples: setup-docs dist
 	.ci/examples
 
 examples-all: export MONSCOPE_ALL_EXAMPLES := 1
-examples-all: setup-docs dist ## build and test all example sites, including the slow ones
+examples-all: setup-docs dist
 	.ci/examples
 	$(env) $(page_tests) ./embeds.test.mjs
 
@@ -136,7 +137,7 @@ lint-native:
 lint-web:
 	$(env) cargo clippy --locked --no-deps --profile wasm-quick $(wasm) --lib --bins --test web -- -D warnings
 
-lint-sources: lint-js lint-format links lint-python ## run only the checks that need no build
+lint-sources: lint-js lint-format links lint-python
 
 # `make test` also runs `tests/tidy.rs`, but Cargo compiles the whole project first.
 lint-format:
@@ -154,66 +155,65 @@ lint-python:
 		--select E,F,W,I,N,B,C4,PTH,RET,RUF,SIM,UP $(python)
 	$(env) MYPYPATH=www/sphinx "$$SPHINX_PYTHON" -m mypy --strict --no-error-summary --cache-dir target/mypy $(python)
 
-lint-shell: ## run ShellCheck on the shell files; needs `make setup-ci`
+lint-shell:
 	.ci/lint-shell
 
 lint-collection-scripts:
 	.ci/lint-collection-scripts
 
-lint-installer: ## lint the build script that compiles the page for `cargo install`
+lint-installer:
 	$(env) cargo clippy --locked --no-deps --package monscope --features skip-page -- -D warnings
 
-doc: ## build the Rust API documentation; warnings are errors
+doc:
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --profile wasm-quick --no-deps --lib \
 		--package monscope-mon --package monscope-core $(wasm)
 
-test-wasm: ## run the wasm tests in headless Chromium
+test-wasm:
 	$(env) cargo test --locked $(quick_wasm) --test web
 
-test-page: tests/e2e/node_modules/.complete ## run the fast end-to-end tests in Chromium; needs a built page
+test-page: tests/e2e/node_modules/.complete
 	$(env) $(page_tests) $(quick_page)
 
-test-page-long: tests/e2e/node_modules/.complete ## run the remaining end-to-end tests; needs `make examples book`
+test-page-long: tests/e2e/node_modules/.complete
 	$(env) $(page_tests) $(long_page)
 
 test-variants test-classroom examples-all: export MONSCOPE_ALL_VARIANTS := 1
 
-test-variants: book ## run the sampled browser tests in full, with more bundlers, frameworks and site generators
+test-variants: book
 	.ci/examples
 	$(sphinx_tests) -p test_sites.py
 	$(env) $(page_tests) $(filter-out ./classroom.test.mjs,$(sampled_page))
 
-test-classroom: tests/e2e/node_modules/.complete ## check that every story and lesson fits every screen; needs a page
+test-classroom: tests/e2e/node_modules/.complete
 	$(env) $(page_tests) ./classroom.test.mjs
 
-test-optimized: tests/e2e/node_modules/.complete ## check the download size and the packaged CLI; needs `make release`
+test-optimized: tests/e2e/node_modules/.complete
 	$(env) $(page_tests) $(optimized_page) ./experiments-native.test.mjs
 
 test-browsers: setup tests/e2e/node_modules/.complete
-test-browsers: ## test the page in Chromium, Firefox and WebKit; needs `make examples`
 	$(env) cd tests/e2e && node --test --test-reporter=spec browsers/*.test.mjs
 
-test-ceph: ## test the lab, diagnosis and guides on real monitors (SUITE=forky: the lab on that Ceph); needs sudo
+test-ceph:
 	@.ci/setup ceph
 	$(env) cargo build --locked -p monscope --no-default-features
 	$(if $(SUITE),ceph=$$(tests/ceph/fetch "$(SUITE)") && LAB_CEPH="$$ceph" tests/ceph/run test_lab.py,tests/ceph/run)
 
-branches: ## list each branch id and the tests that cover it
+branches:
 	$(env) cargo run --locked --quiet --example branches
 
-bench: setup-test-all ## benchmark the core, natively and in headless Chromium
+bench: setup-test-all
 	$(env) cargo bench --locked $(native_benches)
 	$(env) WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --profile wasm-release $(wasm) --bench web
 
-bench-page: tests/e2e/node_modules/.complete ## measure the built page's download size, startup time and frame time
+bench-page: tests/e2e/node_modules/.complete
 	$(env) node benches/page.mjs $(if $(PEER),--peer "$(PEER)")
 
-bench-smoke: tests/e2e/node_modules/.complete ## run each benchmark once at a tiny size; needs `make dist`
+bench-smoke: tests/e2e/node_modules/.complete
 	$(env) BENCH_SMOKE=1 $(cargo_test) $(native_benches)
 	$(env) BENCH_SMOKE=1 WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked $(quick_wasm) --bench web
 	$(env) node benches/page.mjs --smoke
 
-shots: tests/e2e/node_modules/.complete ## save screenshots of the built page to target/shots
+shots: tests/e2e/node_modules/.complete
 	$(env) node tests/e2e/shots.mjs target/shots
 
 # The stamp is written last: an interrupted `npm ci` is then repeated.
@@ -221,5 +221,5 @@ tests/e2e/node_modules/.complete: tests/e2e/package-lock.json
 	$(env) cd tests/e2e && npm ci --no-audit --no-fund
 	@touch $@
 
-clean: ## remove build output (installed tools stay in the cache)
+clean:
 	rm -rf target dist tests/e2e/node_modules www/sphinx/sphinx_monscope/dist
