@@ -69,7 +69,7 @@ fn the_manual_names_every_limit() {
     assert!(manual.contains(&expected), "docs/scenarios.md needs\n{expected}");
     // Catches a new limit that is missing from the table.
     let source = include_str!("../../src/core/scenario/limits.rs");
-    let limits = source.matches("\npub const ").count();
+    let limits = source.lines().filter(|line| line.starts_with("pub const ") && !line.contains(" fn ")).count();
     // `FLIGHTS_MAX`, `MAX_EVENTS_PER_SECOND`, `DEPTH_MAX` and `FILE_MAX` are defined in other modules.
     assert_eq!(limits + 4, rows.len(), "a row for each limit");
 }

@@ -199,13 +199,14 @@ fn check_command(location: &str, line: &str) {
             assert!(read_file("Makefile").contains(&rule), "{location}: {line}");
         }
         ["cargo", "build" | "run" | "test" | "bench", ..] => check_cargo_command(location, &words),
-        ["cargo", "doc" | "install"] | ["cargo", "publish", "--workspace", "--dry-run"] => {}
-        ["cargo", "publish", "--workspace", "--exclude", package] | ["cargo", "publish", "--package", package] => {
-            assert!(read_file("src/app/Cargo.toml").contains(&format!("name = \"{package}\"")), "{location}: {line}");
+        ["cargo", "doc" | "install"] => {}
+        ["cargo", "publish", ref args @ ..] => {
+            for package in args.iter().filter(|arg| !arg.starts_with("--")) {
+                check_package(location, package);
+            }
         }
         ["cargo", "add", package, ..] | ["cargo", "doc", "--package" | "-p", package, ..] => {
-            let manifest = read_file(&format!("src/{}/Cargo.toml", package.trim_start_matches("monscope-")));
-            assert!(manifest.contains(&format!("name = \"{package}\"")), "{location}: {line}");
+            check_package(location, package)
         }
         ["npm", "install", folder] => {
             assert_eq!(folder, concat!("./monscope-", env!("CARGO_PKG_VERSION")), "{location}")
@@ -233,6 +234,12 @@ fn check_command(location: &str, line: &str) {
         }
         _ => panic!("{location}: no check for the command `{line}`"),
     }
+}
+
+fn check_package(location: &str, package: &str) {
+    let folder = package.strip_prefix("monscope-").unwrap_or("app");
+    let manifest = read_file(&format!("src/{folder}/Cargo.toml"));
+    assert!(manifest.contains(&format!("name = \"{package}\"")), "{location}: no package named {package}");
 }
 
 /// Checks the arguments with the CLI's own parser.
