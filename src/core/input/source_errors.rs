@@ -1,7 +1,10 @@
 //! Collects the errors and warnings of a scenario file.
 
+use std::borrow::Cow;
+
 use super::beside_status::ignored_lines_warning;
 use super::document::{Document, mask_secret_keys};
+use super::exported_page::exported_scenario;
 use super::scenario_text::ScenarioText;
 use crate::scenario;
 use crate::scenario::mistakes::{all_warnings, line_mistakes};
@@ -21,8 +24,9 @@ pub struct SourceError {
 /// The file is parsed again as a scenario. If that does not reproduce `first_error`, its position may refer to other
 /// text, so no line is quoted.
 pub fn source_errors(text: &str, first_error: DocError) -> Vec<SourceError> {
-    let masked = mask_secret_keys(text);
-    let text = masked.as_deref().unwrap_or(text);
+    let text = unwrap_export(text);
+    let masked = mask_secret_keys(&text);
+    let text = masked.as_deref().unwrap_or(&text);
     let scenario_text = ScenarioText::new(text);
 
     let is_beside_status =
@@ -86,6 +90,14 @@ pub fn source_warnings(text: &str, document: &Document) -> Vec<LocalizedText> {
 
 /// The syntax tree of a valid scenario file, which has the line number of each value.
 pub fn syntax_tree(text: &str) -> Option<Value> {
-    let text = ScenarioText::new(text).text;
+    let text = ScenarioText::new(&unwrap_export(text)).text;
     scenario::format::text::parse(&text).or_else(|_| json::parse(&text)).ok()
+}
+
+/// Returns the scenario of an exported web page, or any other text as it is.
+fn unwrap_export(text: &str) -> Cow<'_, str> {
+    match exported_scenario(text) {
+        Some(Ok(scenario)) => Cow::Owned(scenario),
+        _ => Cow::Borrowed(text),
+    }
 }

@@ -329,6 +329,20 @@ fn a_page_that_quotes_an_export_still_has_its_figures_checked() {
 }
 
 #[test]
+fn errors_in_an_exported_page_that_src_names_refer_to_its_scenario() {
+    let project = Project::new();
+    project.write_page("<mon-scope src=\"lesson.txt\"></mon-scope>");
+    for (scenario, status, expected) in [
+        ("monitors 3\nat 9s kil a\nat 10s restrt a", 2, &["`kill`?", "`restart`?"][..]),
+        ("monitors 3\nexpect at 9s leader b", 1, &["line 2"]),
+    ] {
+        let content = scenario.replace(' ', "%20").replace('\n', "%0A");
+        let html = format!("<html>\n<script id=\"monscope-content\" data-version=\"1\">{content}</script>");
+        project.write("site/guide/lesson.txt", html).check("site", status, expected);
+    }
+}
+
+#[test]
 fn an_exported_page_is_checked_alone_and_in_a_site() {
     let project = Project::new();
     let export = |version: u8, scenario: &str| {
