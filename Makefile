@@ -166,7 +166,7 @@ lint-installer:
 
 doc:
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --profile wasm-quick --no-deps --lib \
-		--package monscope-mon --package monscope-core $(wasm)
+		--package monscope-mon --package monscope-core --package monscope-diagnosis $(wasm)
 
 test-wasm:
 	$(env) cargo test --locked $(quick_wasm) --test web

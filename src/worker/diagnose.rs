@@ -1,4 +1,4 @@
-//! Streams files of any size through the core's reader.
+//! Streams files of any size through the diagnosis's reader.
 
 use js_sys::{Date, Promise, Uint8Array};
 use monscope_core::input::instant::Instant;

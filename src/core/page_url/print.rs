@@ -68,7 +68,7 @@ impl PageUrl {
             ("autoplay", self.autoplay.map(format_flag)),
             ("speed", self.speed_milli.map(|speed| Number::thousandths(speed.into()).to_string())),
             ("show", self.show.as_deref().map(format_panels)),
-            ("panel", self.panel.map(|item| Panel::name(item).to_owned())),
+            ("panel", self.panel.map(|panel| panel.name().to_owned())),
             ("mon", self.mon.as_ref().map(format_monitor)),
             ("event", format_number(self.event)),
             ("theme", (self.theme != Theme::Auto).then(|| self.theme.name().to_owned())),

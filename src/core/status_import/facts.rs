@@ -3,8 +3,8 @@
 use std::net::SocketAddr;
 
 use super::listing::{self, Listing};
+use super::observation::{Fact, Member, Monmap, Observation, Quorum, Source};
 use crate::mon::{Rank, Strategy};
-use crate::status_import::observation::{Fact, Member, Monmap, Observation, Quorum, Source};
 
 pub(crate) fn new_observation(fact: Fact, monitors: Vec<String>) -> Observation {
     Observation::new(fact, monitors, Source::default())

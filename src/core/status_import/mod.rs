@@ -22,11 +22,11 @@ mod yaml;
 
 use listing::Listing;
 pub use listing::plain_addr as plain_address;
+use observation::Monmap;
 pub use outputs::Outputs;
 pub use remainder::{LineUse, Remainder, is_part_of_status};
 
 use crate::scenario::syntax::Value;
-use observation::Monmap;
 
 /// Returns the first JSON object or list in a text. Nothing is pruned, so the caller must limit the size of the text.
 pub(super) fn first_json_value(text: &str) -> Option<Value> {

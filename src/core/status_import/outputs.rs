@@ -7,12 +7,12 @@ use super::commands::{ParseResult, ParsedOutput};
 use super::excerpt::{Excerpt, excerpt};
 use super::gather;
 use super::listing::Listing;
+use super::observation::{Fact, Observation, Source};
 use super::refusal::with_next_step;
 use super::remainder::{OutputSpan, OutputUse, Remainder};
 use crate::mon::Release;
 use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Node, Position, Value};
-use crate::status_import::observation::{Fact, Observation, Source};
 use crate::text::Phrase;
 
 /// Strings that identify the health checks of stretch mode.

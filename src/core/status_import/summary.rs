@@ -5,10 +5,10 @@ use super::cluster::natural_sort_key;
 use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
 use super::listing::{Listing, Member, is_printed_addr, plain_addr};
+use super::observation::{Fact, Monmap, Observation, Quorum, Source};
 use crate::mon::{Edition, Rank, RankSet};
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{addr_key, limits};
-use crate::status_import::observation::{Fact, Monmap, Observation, Quorum, Source};
 use crate::text::{LocalizedText, Phrase};
 
 /// A partial description of a cluster, filled in by the parser of a command such as `ceph status`.

@@ -10,9 +10,9 @@ mod gzip;
 mod json_records;
 mod lines;
 
-use monscope_core::text::{LocalizedText, Phrase};
-
 pub use encoding::{check_encoding, document_text, open_document};
+
+use monscope_core::text::{LocalizedText, Phrase};
 
 use archive::TarDecoder;
 use format::Format;

@@ -47,7 +47,7 @@ pub fn is_unrelated<O: ClusterView>(observation: &O, cluster_monmap: Option<&Mon
 
 /// Whether the newest monmap in the input has other members than `status`, and may have replaced its monmap.
 ///
-/// A higher epoch decides that, unless the status has none, as with `ceph status`. See [`may_replace`] for that case.
+/// A higher epoch decides that, unless the status has none, as with `ceph status`. See `may_replace` for that case.
 pub fn is_monmap_outdated<O: ClusterView>(status: &O, observations: &[O]) -> bool {
     let Some(old) = status.monmap() else { return false };
     let monmaps = || monmaps_with_sources(observations).filter(|(_, new)| !known_to_differ(&new.fsid, &old.fsid));

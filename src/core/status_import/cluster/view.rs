@@ -4,7 +4,8 @@ use crate::status_import::observation::{Answer, Monmap, Quorum, Source};
 
 /// What one command output or line says about the members of a cluster.
 ///
-/// The provided methods describe status output alone. A type with timestamps or health checks overrides them.
+/// By default, it is status output. A type with timestamps or health checks also implements the methods from
+/// `has_timestamp` to `is_health_ok`.
 pub trait ClusterView: Clone {
     fn monitors(&self) -> &[String];
     fn source(&self) -> &Source;

@@ -21,10 +21,10 @@ mod time_sync_status;
 
 use super::excerpt::excerpt;
 use super::listing::{self, Listing};
+use super::observation::{Observation, Source};
 use super::summary::ListedMon;
 use crate::scenario::syntax::json::print;
 use crate::scenario::syntax::{DocError, Node, Position};
-use crate::status_import::observation::{Observation, Source};
 use crate::text::Phrase;
 
 /// The parsed output of one command.

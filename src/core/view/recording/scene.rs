@@ -169,7 +169,7 @@ impl Recording {
     pub(crate) fn timeline_data(&self) -> Facts {
         let mut facts = Facts::new(self.names.clone(), Folding::new(TYPICAL_ELECTION_TIME, TYPICAL_ELECTION_TIME));
         for (id, monitor) in (0..).zip(&self.monitors) {
-            for Period { start_us: at, status, certainty: _ } in &monitor.periods {
+            for Period { start_us: at, status, .. } in &monitor.periods {
                 // A recording has no trace events, so the id is a placeholder.
                 let event = EventId(NonZeroU32::MIN);
                 facts.step(MonId(id), Step { at: Time(*at), event, state: status.state(), epoch: None, boots: false });

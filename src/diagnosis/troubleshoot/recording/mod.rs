@@ -107,7 +107,7 @@ fn id_of(recording: &Recording, name: &str) -> Option<usize> {
     recording.names.iter().position(|other| *other == name)
 }
 
-/// Returns this recording's id for a monitor of `latest`, adding the monitor if necessary. Returns `None` if there
+/// Returns the id in `recording` of a monitor of `latest`, adding the monitor if necessary. Returns `None` if there
 /// is no room to add it.
 fn find_or_add_monitor(recording: &mut Recording, latest: &Recording, id: usize) -> Option<u8> {
     let name = &latest.names[id];

@@ -8,11 +8,10 @@ mod start;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use super::{choose_monmap, is_stray_solo_monmap, is_unrelated, known_to_differ};
+use super::{ClusterView, choose_monmap, is_stray_solo_monmap, is_unrelated, known_to_differ};
 use crate::mon::{Edition, Release, Strategy};
 use crate::scenario::{Scenario, limits};
 use crate::status_import::Listing;
-use crate::status_import::cluster::ClusterView;
 use crate::status_import::observation::{Answer, Fact, Member, Monmap, Observation};
 use crate::text::{LocalizedText, Phrase};
 
