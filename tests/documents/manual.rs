@@ -126,6 +126,7 @@ fn check_block(block: &Block) {
     let kind = kind.split(',').next().unwrap_or_default();
     match kind {
         "text" if text.starts_with("src/") => check_directory_listing(location, text),
+        "text" if text.contains("└─ monscope-") => check_crate_diagram(location, text),
         "text" | "monscope" => check_scenario(location, text),
         "mon-figure" => {
             check_scenario(
@@ -236,10 +237,33 @@ fn check_command(location: &str, line: &str) {
     }
 }
 
+fn read_manifest(package: &str) -> String {
+    match package {
+        "monscope" => read_file("src/app/Cargo.toml"),
+        "monscope-page" => read_file("Cargo.toml"),
+        _ => read_file(&format!("src/{}/Cargo.toml", package.trim_start_matches("monscope-"))),
+    }
+}
+
 fn check_package(location: &str, package: &str) {
-    let folder = package.strip_prefix("monscope-").unwrap_or("app");
-    let manifest = read_file(&format!("src/{folder}/Cargo.toml"));
-    assert!(manifest.contains(&format!("name = \"{package}\"")), "{location}: no package named {package}");
+    assert!(read_manifest(package).contains(&format!("name = \"{package}\"")), "{location}: no package {package}");
+}
+
+/// Checks that each crate is a dependency of the one that it is indented below.
+fn check_crate_diagram(location: &str, text: &str) {
+    let mut ancestors: Vec<&str> = Vec::new();
+    for line in text.lines() {
+        let (indent, rest) = line.split_at(line.find("monscope").expect("a crate"));
+        let package = rest.split(' ').next().unwrap_or_default();
+        check_package(location, package);
+
+        ancestors.truncate(indent.chars().count() / 3);
+        if let Some(parent) = ancestors.last() {
+            let dependency = format!("\n{package} = {{ workspace = true }}");
+            assert!(read_manifest(parent).contains(&dependency), "{location}: {parent} does not use {package}");
+        }
+        ancestors.push(package);
+    }
 }
 
 /// Checks the arguments with the CLI's own parser.
