@@ -130,6 +130,19 @@ test("a frame has its keys after a click, and a dialog in it gets the focus with
     assert.deepEqual([await app.page.evaluate(() => window.scrollY), disturbances], [scrollY, []]);
   }));
 
+test("a reader returns to a frame from the article, without an error", () =>
+  withPage(SCREENS.laptop, async (app) => {
+    await openArticle(app, frameOf("/docs/monscope/?scenario=leader-dies&t=9000&autoplay=0"));
+    const frame = app.page.frameLocator("iframe");
+    await frame.getByRole("button", { name: /^mon\.b/ }).click();
+    await app.page.getByRole("textbox", { name: "Comment" }).click();
+
+    await frame.getByRole("tab", { name: "Log" }).click();
+    await app.page.keyboard.press("k");
+    await frame.getByRole("button", { name: "Kill", pressed: true }).waitFor();
+    app.assertNoComplaints();
+  }));
+
 test("an element scrolls its own panel to the control that gets the focus", () =>
   withPage(SCREENS.laptop, async (app) => {
     await openArticle(app, '<mon-scope scenario="leader-dies"></mon-scope>');

@@ -31,7 +31,7 @@ impl UsageTracker {
             // An event reaches the window first, so the root's listener overrides the window's.
             listeners.push(on_choice(&window, event_type, end_use_unless_focused));
             let chosen_root = root.clone();
-            listeners.push(on_choice(root, event_type, move || start_use(&chosen_root)));
+            listeners.push(on_choice(root, event_type, move || start_use(&chosen_root, event_type)));
         }
 
         // The window sees no event if the focus moves to a part of the host that is in the same shadow tree.
@@ -53,9 +53,11 @@ pub(super) fn is_in_use(element: &Element) -> bool {
     USED_ROOT.with_borrow(|used_root| used_root.as_ref().is_some_and(|root| root.contains(Some(element))))
 }
 
-fn start_use(root: &Element) {
+fn start_use(root: &Element, event_type: &str) {
     // A frame must have the focus, or it would get no `blur` when the reader leaves. A drop does not focus it.
-    if !is_top_level()
+    // During `focusin`, it is already getting the focus, and focusing it again would call that listener recursively.
+    if event_type != "focusin"
+        && !is_top_level()
         && let Some(window) = window()
         && window.document().is_some_and(|document| document.has_focus() == Ok(false))
     {
