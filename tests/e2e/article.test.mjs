@@ -168,6 +168,19 @@ test("a menu keeps its keys after a press on the host that leaves the focus in i
     await app.page.getByRole("menuitem", { name: "Embed" }).and(app.page.locator(":focus")).waitFor();
   }));
 
+test("a click in the article takes the focus from an open menu", () =>
+  withPage(SCREENS.laptop, async (app) => {
+    await openArticle(app, '<mon-scope scenario="leader-dies" t="9000" autoplay="0"></mon-scope>');
+    await app.page.locator("mon-scope").scrollIntoViewIfNeeded();
+    await app.page.getByRole("button", { name: /^mon\.b/ }).click();
+    await app.page.getByRole("menuitem").and(app.page.locator(":focus")).waitFor();
+
+    await app.page.getByRole("textbox", { name: "Comment" }).click();
+    await app.page.getByRole("menu").waitFor({ state: "detached" });
+    await app.page.keyboard.press("k");
+    assert.equal((await app.page.evaluate(readArticle)).text, "k");
+  }));
+
 test("an element in a shadow tree lets its host move the focus away", () =>
   withPage(SCREENS.laptop, async (app) => {
     const html = '<input aria-label="Search"><mon-scope scenario="leader-dies"></mon-scope>';

@@ -36,7 +36,10 @@ impl UsageTracker {
 
         // The window sees no event if the focus moves to a part of the host that is in the same shadow tree.
         let left_root = root.clone();
-        listeners.push(EventListener::new(root, "focusout", move |event| on_focus_out(&left_root, event)));
+        // Capture it, as yew does. Otherwise a menu would close first, and take the focus back.
+        let options = EventListenerOptions::run_in_capture_phase();
+        let handler = move |event: &Event| on_focus_out(&left_root, event);
+        listeners.push(EventListener::new_with_options(root, "focusout", options, handler));
         // This is the only event that arrives when the reader moves on to another frame, or to the host of this one.
         listeners.push(EventListener::new(&window, "blur", |_| USED_ROOT.set(None)));
         Some(Self { root: root.clone(), _listeners: listeners })
