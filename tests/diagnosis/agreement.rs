@@ -115,14 +115,17 @@ fn reports_for_all_install_methods_match_separate_diagnoses() {
 }
 
 #[test]
-fn only_a_restart_plan_shows_guesses_and_simulated_times() {
-    let healthy = text_report(&load("faults/healthy/ceph-s.txt.gz")).concat();
-    assert!(healthy.contains("leader would be") && healthy.contains("5 s of downtime"), "{healthy}");
-    for (name, guess) in [("majority-killed", "In the simulation"), ("wrong-key/ceph-s.txt.gz", "leader would be")] {
+fn every_format_labels_guesses_and_simulated_times() {
+    for (name, guess) in [
+        ("healthy/ceph-s.txt.gz", "In the simulation, restarting mon.b"),
+        ("majority-killed", "In the simulation, starting"),
+        ("wrong-key/ceph-s.txt.gz", "the leader would be"),
+    ] {
         let report = full_report(&read(&load(&format!("faults/{name}"))));
-        assert!(serde_json::to_string(&report).expect("JSON").contains(guess), "{name}");
-        let text = render_lines(&report).concat() + &report.to_markdown(Lang::En);
-        assert!(!text.contains(guess) && !text.contains("30 s"), "{text}");
+        let json = serde_json::to_string(&report).expect("JSON");
+        for text in [json, render_lines(&report).concat(), report.to_markdown(Lang::En)] {
+            assert!(text.contains(guess), "{name}: {text}");
+        }
     }
 }
 
@@ -132,7 +135,7 @@ fn a_report_on_an_osd_problem_omits_monitor_advice() {
         [("healthy-monitors-slow-osd.txt", "note: "), ("healthy-monitors-no-osds.txt", "Quorum: 3 of 3")]
     {
         let text = text_report(&load(&format!("cases/{name}"))).join("\n");
-        let unwanted = ["Checked", "Restart plan", "mon_status", "simulation", "leader would be"];
+        let unwanted = ["Monitors", "mon_status", "systemctl"];
         assert!(text.starts_with(start) && !unwanted.iter().any(|it| text.contains(it)), "{text}");
     }
 }

@@ -97,7 +97,7 @@ fn each_case_gets_its_cause_and_next_step() {
         let report = diagnose_files(&load(&format!("cases/{name}")));
         let text = to_json(&report);
         assert_eq!(faults_in(&report), [finding], "{name}");
-        assert!(report.restart_plan.is_none() && !commands(&report).is_empty(), "{name}");
+        assert!(!report.shows_no_fault && !commands(&report).is_empty(), "{name}");
         present.iter().for_each(|words| assert!(text.contains(words), "{name} lacks {words}: {text}"));
         absent.iter().for_each(|words| assert!(!text.contains(words), "{name} has {words}: {text}"));
     }

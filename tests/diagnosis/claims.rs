@@ -1,13 +1,13 @@
 //! Tests that a report claims neither health nor a specific fault without evidence.
 
 use monscope_core::text::Lang;
-use monscope_diagnosis::findings::{Options, QuorumState};
-use monscope_diagnosis::report::{Report, diagnose};
+use monscope_diagnosis::findings::QuorumState;
+use monscope_diagnosis::report::Report;
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::Outcome;
 
 use super::page::{build_case, run_session};
-use super::{File, commands, diagnose_files, faults_in, load, load_text, pasted, read};
+use super::{File, commands, diagnose_files, faults_in, load, load_text, pasted};
 
 const LOG_PREFIX: &str = "2024-03-06T11:42:10.104+0000 7f3b52a1c640";
 const CLUSTER_LOG_PREFIX: &str = "2024-03-06T11:42:10.104123+0000 mon.dock1 (mon.0) 12 : cluster";
@@ -22,13 +22,8 @@ fn render_markdown(files: &[File]) -> String {
     build_case(files).named.report(Method::Packages).markdown.clone()
 }
 
-/// Whether the report has a restart plan, which anonymizing must not change.
-fn has_restart_plan(text: &str) -> bool {
-    let mut evidence = read(&pasted(text)).evidence;
-    let named = diagnose(&evidence, &Options::default()).restart_plan.is_some();
-    evidence.anonymize();
-    assert_eq!(diagnose(&evidence, &Options::default()).restart_plan.is_some(), named, "{text}");
-    named
+fn shows_no_fault(text: &str) -> bool {
+    diagnose_files(&pasted(text)).shows_no_fault
 }
 
 fn is_read_only(report: &Report) -> bool {
@@ -40,32 +35,31 @@ fn a_rapidly_rising_epoch_is_reported_as_repeated_elections() {
     let storm = diagnose_files(&pasted(&load_text("cases/epoch-rises-between-two-commands.txt")));
     assert_eq!(faults_in(&storm), ["repeated_elections", "client_timeout"]);
     assert!(storm.findings[0].title.contains("rose from 40217 to 40230"));
-    assert!(storm.quorum.state == QuorumState::Unstable && storm.restart_plan.is_none() && is_read_only(&storm));
+    assert!(storm.quorum.state == QuorumState::Unstable && is_read_only(&storm));
 
     let rise = diagnose_files(&pasted(&(healthy_status(10) + &healthy_status(16))));
     assert_eq!((rise.quorum.state, faults_in(&rise)), (QuorumState::Shown, vec!["repeated_elections".to_owned()]));
-    assert!(!rise.quorum.text.contains("tolerate"));
-    assert!(has_restart_plan(&(healthy_status(10) + &healthy_status(14))));
+    assert!(shows_no_fault(&(healthy_status(10) + &healthy_status(14))));
     let electing =
         load_text("cases/epoch-rises-between-two-commands.txt").lines().nth(3).expect("mon_status").to_owned();
     let rising = [electing.clone(), electing.replace("40217", "40231")].join("\n");
-    let has_plan_at_age =
-        |age| has_restart_plan(&format!("{rising}\nmon: 3 daemons, quorum dock1,dock2,dock3 (age {age})"));
-    assert!(!has_plan_at_age("1s") && has_plan_at_age("2h"));
-    assert!(has_restart_plan(&(healthy_status(10) + &healthy_status(90).replacen('{', r#"{"quorum_age": 9000, "#, 1))));
+    let is_settled_at_age =
+        |age| shows_no_fault(&format!("{rising}\nmon: 3 daemons, quorum dock1,dock2,dock3 (age {age})"));
+    assert!(!is_settled_at_age("1s") && is_settled_at_age("2h"));
+    assert!(shows_no_fault(&(healthy_status(10) + &healthy_status(90).replacen('{', r#"{"quorum_age": 9000, "#, 1))));
 }
 
 #[test]
 fn only_a_successful_client_command_clears_a_client_timeout() {
-    let has_plan_after =
-        |command: &str| has_restart_plan(&format!("# ceph -s\ntimed out\n# {command}\n{}", healthy_status(10)));
-    assert!(has_plan_after("ceph quorum_status"));
-    assert!(!has_plan_after("ceph daemon mon.dock3 quorum_status"));
-    assert!(!has_plan_after("ceph --admin-daemon /run/ceph/ceph-mon.dock3.asok quorum_status"));
+    let is_cleared_by =
+        |command: &str| shows_no_fault(&format!("# ceph -s\ntimed out\n# {command}\n{}", healthy_status(10)));
+    assert!(is_cleared_by("ceph quorum_status"));
+    assert!(!is_cleared_by("ceph daemon mon.dock3 quorum_status"));
+    assert!(!is_cleared_by("ceph --admin-daemon /run/ceph/ceph-mon.dock3.asok quorum_status"));
 }
 
 #[test]
-fn an_unrecognized_problem_prevents_a_healthy_verdict() {
+fn an_unrecognized_problem_is_a_finding() {
     let victory = "[INF] mon.dock1 is new leader, mons dock1,dock2,dock3 in quorum (ranks 0,1,2)";
     let election = |minute| format!("{} {victory}\n", CLUSTER_LOG_PREFIX.replace(":42:", &format!(":{minute}:")));
     for trouble in [
@@ -84,32 +78,23 @@ fn an_unrecognized_problem_prevents_a_healthy_verdict() {
         let text = format!("{}\n{trouble}\n", healthy_status(10));
         let report = diagnose_files(&pasted(&text));
         assert_eq!(faults_in(&report), ["unrecognized"], "{trouble}");
-        assert!(!report.quorum.text.contains("can tolerate"), "{trouble}");
+        assert!(report.quorum.state == QuorumState::Shown && !report.shows_no_fault, "{trouble}");
+    }
+}
+
+#[test]
+fn other_health_checks_are_reported_without_calling_the_monitors_healthy() {
+    for check in ["HEALTH_ERR 1 full osd(s)", "HEALTH_WARN 1 daemons have recently crashed"] {
+        let text = render_markdown(&pasted(&(healthy_status(10) + check)));
         assert!(
-            report.quorum.state == QuorumState::Shown && !report.has_no_fault() && !has_restart_plan(&text),
-            "{trouble}"
+            text.contains("no fault of the monitors in the input") && text.contains("health checks about"),
+            "{text}"
         );
     }
-    for check in ["HEALTH_ERR 1 full osd(s)", "HEALTH_WARN 1 daemons have recently crashed", &healthy_status(12)[..200]]
-    {
-        assert!(!has_restart_plan(&(healthy_status(10) + check)), "{check}");
-    }
 }
 
 #[test]
-fn monitors_are_not_called_healthy_if_evidence_is_unreadable() {
-    let complete = format!("HEALTH_WARN 1 osds down\n{}", healthy_status(10));
-    assert!(render_markdown(&pasted(&complete)).contains("monitors are healthy"));
-    let truncated = complete + &healthy_status(12)[..200];
-    let text = render_markdown(&pasted(&truncated));
-    assert!(
-        !has_restart_plan(&truncated) && !text.contains("healthy") && text.contains("health checks about"),
-        "{text}"
-    );
-}
-
-#[test]
-fn unrelated_warnings_do_not_prevent_a_restart_plan() {
+fn unrelated_warnings_are_not_monitor_faults() {
     for warning in [
         "health: HEALTH_OK services: mon: 3 daemons, quorum dock1,dock2,dock3 (age 3h)",
         "`HEALTH_WARN too many PGs per OSD (816 > max 300)`",
@@ -119,7 +104,7 @@ fn unrelated_warnings_do_not_prevent_a_restart_plan() {
         &format!("{CLUSTER_LOG_PREFIX} [WRN] Monitor daemon marked osd.3 down, but it is still running"),
         &format!("{CLUSTER_LOG_PREFIX} [WRN] evicting unresponsive client"),
     ] {
-        assert!(has_restart_plan(&(healthy_status(10) + warning)), "{warning}");
+        assert!(shows_no_fault(&(healthy_status(10) + warning)), "{warning}");
     }
 }
 
@@ -184,13 +169,12 @@ fn a_refusal_says_only_that_the_lines_were_not_recognized() {
 }
 
 #[test]
-fn a_shared_scenario_gets_no_restart_plan() {
+fn a_shared_scenario_says_what_it_lacks_and_is_simulated() {
     for folder in ["faults/healthy", "faults/disk-critical", "faults-20.2.4/connectivity-cut"] {
         let shared = build_case(&pasted(&build_case(&load(folder)).named.scenario.expect("a scenario"))).named;
         let report = shared.report(Method::Packages);
-        assert!(report.restart_plan.is_none() && !report.has_no_fault && !report.next.is_empty(), "{folder}");
-        assert!(report.markdown.contains("shared scenario") && !report.markdown.contains("can tolerate"), "{folder}");
-        assert!(shared.simulations.iter().all(|simulation| !simulation.label.starts_with("Stop")), "{folder}");
+        assert!(report.markdown.contains("shared scenario, which has no health checks"), "{folder}");
+        assert!(shared.simulations.iter().any(|simulation| simulation.label.starts_with("Stop")), "{folder}");
     }
 }
 
@@ -241,7 +225,7 @@ fn a_helper_pod_is_not_a_monitor() {
 }
 
 #[test]
-fn json_that_is_cut_anywhere_rules_out_an_all_clear() {
+fn json_that_is_cut_anywhere_is_named_or_gives_a_fault() {
     let status = pasted(&format!("HEALTH_WARN 1 osds down\n{}", healthy_status(10)));
     for name in ["mon_status.probing.json", "health_detail.json", "connection_scores.json"] {
         let json = load(&format!("../pasted/{name}")).remove(0).1;
@@ -249,7 +233,7 @@ fn json_that_is_cut_anywhere_rules_out_an_all_clear() {
         for part in heads.chain([&json[20..], br#"mon.c: "rank": 2, "state": "probing","#]) {
             let report = diagnose_files(&[status[0].clone(), ("output.json".to_owned(), part.to_vec())]);
             let text = report.to_markdown(Lang::En);
-            assert!(report.restart_plan.is_none() && !text.contains("are healthy"), "{name}, {} bytes", part.len());
+            assert!(text.contains("output.json") || !report.shows_no_fault, "{name}, {} bytes", part.len());
         }
     }
 }
@@ -258,8 +242,6 @@ fn json_that_is_cut_anywhere_rules_out_an_all_clear() {
 fn unrelated_json_is_not_a_broken_scenario() {
     let warnings = |json: &str| {
         let files = [pasted(&healthy_status(10)).remove(0), ("other.json".to_owned(), json.into())];
-        let is_scenario = json.starts_with(r#"{"monscope""#);
-        assert_eq!(diagnose_files(&files).restart_plan.is_some(), is_scenario, "{json}");
         build_case(&files).named.warnings.concat()
     };
     for json in [r#"{"monitors": ["left"]}"#, r#"{"script": "run.sh"}"#, r#"{"dependencies": {"monscope": "0.1"}}"#] {

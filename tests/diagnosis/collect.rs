@@ -98,7 +98,7 @@ fn assert_diagnoses(method: Method, files_of: impl Fn(&str) -> Vec<File>) {
         let mut faults = faults_in(&report);
         faults.sort();
         assert_eq!(faults, expected, "{recording}");
-        assert_eq!(report.restart_plan.is_some(), expected.is_empty(), "{recording}: {}", report.quorum.text);
+        assert_eq!(report.shows_no_fault, expected.is_empty(), "{recording}: {}", report.quorum.text);
         assert!(!report.to_markdown(Lang::En).contains("fresh status"), "{recording}: {:?}", report.notes);
     }
 }

@@ -5,7 +5,6 @@ use monscope_diagnosis::findings::{Options, QuorumState, Severity};
 use monscope_diagnosis::report::{Report, diagnose};
 use monscope_diagnosis::shell::Method;
 
-use super::laws::is_all_clear;
 use super::{File, commands, diagnose_files, faults_in, load, pasted, read};
 
 const HEALTHY: &str = "$ ceph -s\n    health: HEALTH_OK\n    mon: 3 daemons, quorum a,b,c (age 4d)\n";
@@ -68,7 +67,7 @@ fn a_pasted_terminal_that_ends_with_a_stop_gets_a_warning() {
     for file in ["socket-missing-below-status.txt", "shutdown-below-status.txt"] {
         let report = diagnose_files(&load(&format!("inputs/{file}")));
         assert_eq!(faults_in(&report), ["disagreement tarn3"], "{file}");
-        assert!(!is_all_clear(&report) && !says_rejoined(&report), "{report:#?}");
+        assert!(!report.shows_no_fault && !says_rejoined(&report), "{report:#?}");
     }
 }
 
@@ -79,19 +78,18 @@ fn a_failure_below_a_healthy_status_is_a_warning() {
             let report = diagnose_files(&pasted(&[&status[..], &failure].concat()));
             assert_eq!(faults_in(&report), [finding], "{status}{failure}");
             assert_eq!((report.quorum.state, report.findings[0].severity), (QuorumState::Shown, Severity::Warning));
-            assert!(!is_all_clear(&report) && !says_rejoined(&report), "{report:#?}");
-            assert!(!report.quorum.text.contains("tolerate"), "{}", report.quorum.text);
+            assert!(!report.shows_no_fault && !says_rejoined(&report), "{report:#?}");
         }
     }
 }
 
 #[test]
-fn a_healthy_status_below_a_failure_keeps_its_plan() {
+fn a_healthy_status_below_a_failure_ends_it() {
     for (failure, _) in failures() {
         let health = "$ ceph health detail\nHEALTH_OK\n";
         for parts in [["", &failure, HEALTHY], [HEALTHY, &failure, HEALTHY], [HEALTHY, &failure, health]] {
             let text = parts.concat();
-            assert!(diagnose_files(&pasted(&text)).restart_plan.is_some(), "{text}");
+            assert!(diagnose_files(&pasted(&text)).shows_no_fault, "{text}");
         }
     }
 }
@@ -99,7 +97,7 @@ fn a_healthy_status_below_a_failure_keeps_its_plan() {
 #[test]
 fn a_log_that_shows_the_return_keeps_its_note() {
     let report = diagnose_files(&pasted(&[HEALTHY, &log(&[SHUTDOWN, START, PEON])].concat()));
-    assert!(report.restart_plan.is_some() && says_rejoined(&report), "{report:#?}");
+    assert!(report.shows_no_fault && says_rejoined(&report), "{report:#?}");
 }
 
 #[test]
@@ -110,14 +108,14 @@ fn a_log_below_an_undated_failure_may_be_older() {
         format!("{HEALTHY}$ journalctl -o cat -u ceph-mon@c\n{SERVICE_FAILED}\n"),
         mon_status("peon", 8, "0, 1, 2") + &mon_status("probing", 0, ""),
     ] {
-        assert!(!is_all_clear(&diagnose_files(&pasted(&[&failure, election].concat()))), "{failure}");
+        assert!(!diagnose_files(&pasted(&[&failure, election].concat())).shows_no_fault, "{failure}");
     }
 }
 
 #[test]
-fn a_restarted_monitor_with_a_lower_epoch_gets_no_all_clear() {
+fn a_restarted_monitor_with_a_lower_epoch_is_a_fault() {
     let text = mon_status("peon", 8, "0, 1, 2") + &mon_status("probing", 0, "");
-    assert!(!is_all_clear(&diagnose_files(&pasted(&text))));
+    assert!(!diagnose_files(&pasted(&text)).shows_no_fault);
 }
 
 #[test]
@@ -127,7 +125,7 @@ fn a_status_in_another_file_is_assumed_to_follow_a_restart_but_not_a_final_stop(
     };
     let stopped = diagnose_files(&files(&[SHUTDOWN]));
     assert_eq!((stopped.quorum.state, faults_in(&stopped)), (QuorumState::Shown, vec!["disagreement c".to_owned()]));
-    assert!(diagnose_files(&files(&[SHUTDOWN, START])).restart_plan.is_some());
+    assert!(diagnose_files(&files(&[SHUTDOWN, START])).shows_no_fault);
 }
 
 #[test]
@@ -142,7 +140,7 @@ fn a_running_process_does_not_show_that_a_stopped_monitor_has_rejoined() {
     let majority = beside_status(restart_of_b + &restart_of_c);
     assert_eq!(majority.quorum.state, QuorumState::Unknown);
     for report in [one, majority] {
-        assert!(!is_all_clear(&report) && !says_rejoined(&report), "{report:#?}");
+        assert!(!report.shows_no_fault && !says_rejoined(&report), "{report:#?}");
     }
 }
 
@@ -177,9 +175,5 @@ fn a_suggested_query_that_times_out_changes_the_next_report() {
     for method in Method::ALL {
         let query = &suggested_commands(DEGRADED, method)[0];
         assert_eq!(faults_in(&time_out(DEGRADED, query)), ["hung c"], "{query}");
-
-        let plan = suggested_commands(HEALTHY, method);
-        assert!(!is_all_clear(&time_out(HEALTHY, &plan[0])), "{}", plan[0]);
-        assert!(plan.iter().any(|command| command.ends_with("ceph mon ok-to-stop b")), "{plan:?}");
     }
 }

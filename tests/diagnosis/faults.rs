@@ -66,7 +66,7 @@ fn each_recording_gives_only_its_injected_fault_and_the_correct_verdict() {
         let (files, truth) = load_recording(name);
         let report = diagnose_files(&files);
         assert_eq!(faults_in(&report).join("; "), expected, "{name}");
-        assert_eq!(report.restart_plan.is_some(), name == "healthy", "{name}");
+        assert_eq!(report.shows_no_fault, name == "healthy", "{name}");
         let states = truth["states_after_collection"].as_object().expect("states");
         let leaders: Vec<&String> =
             states.iter().filter(|(_, state)| *state == "leader").map(|(name, _)| name).collect();

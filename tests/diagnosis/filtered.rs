@@ -7,7 +7,7 @@ use monscope_diagnosis::findings::QuorumState;
 use monscope_test_support::cases::scaled;
 use serde_json::Value;
 
-use super::laws::{accused_monitors, is_all_clear};
+use super::laws::accused_monitors;
 use super::{File, commands, diagnose_files, faults_in, fixture_path, load, load_text, pasted};
 
 /// The patterns of `grep -iE`. None has a wildcard.
@@ -79,7 +79,7 @@ fn check_recording(folder: &str) {
             // After a removal, the quorum is complete without the monitor.
             let mut absent = states.keys().filter(|name| !is_member(name) && truth["fault"] != "removed");
             let is_absence_shown = absent.any(|name| shows_absence(files, truth["at"].as_str().expect("a time"), name));
-            assert!(!is_absence_shown || !is_all_clear(&report), "law 2: {context}");
+            assert!(!is_absence_shown || !report.shows_no_fault, "law 2: {context}");
             assert!(report.monitors.len() <= states.len(), "law 3: {context}: {:#?}", report.monitors);
             assert!(
                 !is_stable || !accused_monitors(&report).any(is_member),
@@ -100,17 +100,17 @@ fn the_laws_hold_for_each_filtered_log_of_the_recorded_faults() {
 }
 
 #[test]
-fn a_quorum_of_an_unknown_number_of_monitors_gets_no_all_clear() {
+fn a_quorum_of_an_unknown_number_of_monitors_is_inconclusive() {
     let report = diagnose_files(&load("cases/filtered-log-last-rank-missing.log"));
-    assert_eq!((report.quorum.state, is_all_clear(&report)), (QuorumState::Shown, false));
+    assert_eq!((report.quorum.state, report.shows_no_fault), (QuorumState::Shown, false));
     assert!(commands(&report)[0].contains("mon_status") && report.notes[0].contains("how many monitors"));
 }
 
 #[test]
-fn complete_logs_of_a_healthy_cluster_keep_their_all_clear() {
+fn complete_logs_of_a_healthy_cluster_show_no_fault() {
     for folder in ["faults-20.2.4/upgraded", "faults-20.2.4/fourth-added"] {
         let logs: Vec<File> = load(folder).into_iter().filter(|(name, _)| name.contains(".log")).collect();
-        assert!(diagnose_files(&logs).has_no_fault(), "{folder}");
+        assert!(diagnose_files(&logs).shows_no_fault, "{folder}");
     }
 }
 

@@ -3,7 +3,6 @@
 use monscope_diagnosis::findings::QuorumState;
 use monscope_diagnosis::report::Report;
 
-use super::laws::is_all_clear;
 use super::page::build_case;
 use super::{diagnose_files, faults_in, load, load_text, pasted};
 
@@ -24,7 +23,7 @@ fn summary(report: &Report) -> String {
 }
 
 #[test]
-fn later_health_output_reports_a_failure_but_never_an_all_clear() {
+fn later_health_output_reports_a_failure_but_never_a_recovery() {
     let three_of_five = |age| format!("    mon: 5 daemons, quorum a,b,c (age {age}), out of quorum: d, e\n");
     let text = |parts: &[&str]| pasted(&parts.concat());
     for (files, expected) in [
@@ -43,7 +42,7 @@ fn later_health_output_reports_a_failure_but_never_an_all_clear() {
     ] {
         let report = diagnose_files(&files);
         assert_eq!(summary(&report), expected);
-        assert!(!report.has_no_fault() && report.restart_plan.is_none(), "{expected}");
+        assert!(!report.shows_no_fault, "{expected}");
     }
 }
 
@@ -54,9 +53,9 @@ fn a_status_that_a_health_summary_replaces_is_not_simulated() {
 }
 
 #[test]
-fn a_last_healthy_status_keeps_its_restart_plan() {
+fn a_last_healthy_status_shows_no_fault() {
     for text in [[HEALTHY, HEALTH_OK].concat(), [HEALTHY, &health("1/3", "a,b"), HEALTHY].concat()] {
-        assert!(diagnose_files(&pasted(&text)).restart_plan.is_some(), "{text}");
+        assert!(diagnose_files(&pasted(&text)).shows_no_fault, "{text}");
     }
 }
 
@@ -85,7 +84,7 @@ fn a_removal_in_a_later_mon_dump_outdates_the_status() {
     for status in [FOUR_MONITORS, "    mon: 4 daemons, quorum a,b,c (age 6d), out of quorum: d\n"] {
         let report = diagnose_files(&pasted(&[status, &dump].concat()));
         assert_eq!(report.quorum.state, QuorumState::Unknown, "{status}");
-        assert!(faults_in(&report).is_empty() && report.restart_plan.is_none(), "{status}");
+        assert!(faults_in(&report).is_empty(), "{status}");
     }
     for parts in [[HEALTHY, &dump], [&dump, FOUR_MONITORS], [FOUR_MONITORS, &file]] {
         assert_eq!(diagnose_files(&pasted(&parts.concat())).quorum.state, QuorumState::Shown, "{parts:?}");
@@ -113,19 +112,19 @@ fn a_newer_monmap_with_another_monitor_outdates_the_status() {
     ] {
         let report = diagnose_files(&files);
         assert_eq!((report.quorum.state, faults_in(&report)), (QuorumState::Unknown, Vec::new()), "{report:#?}");
-        assert!(report.restart_plan.is_none() && !report.next.is_empty() && !report.quorum.text.contains("tolerate"));
+        assert!(!report.shows_no_fault && !report.next.is_empty());
     }
     let older_dump = dump.replace("epoch 4", "epoch 2");
     let five_monitors = status.replace("3 daemons, quorum ", "5 daemons, quorum holm0,holm4,");
     for files in [files([mon_stat, &older_dump]), pasted(&[dump, &status].concat()), files([dump, &five_monitors])] {
-        assert!(diagnose_files(&files).restart_plan.is_some());
+        assert!(diagnose_files(&files).shows_no_fault);
     }
     for line in [
         "Health check failed: 1/4 mons down, quorum holm1,holm2,holm3 (MON_DOWN)",
         "mon.holm4 (rank 3) addr 192.0.2.4:6789/0 is down (out of quorum)",
     ] {
         for prefix in ["", "2026-03-04T09:15:25.418+0000 7f51c27fc640  0 log_channel(cluster) log [WRN] : "] {
-            assert!(!is_all_clear(&diagnose_files(&pasted(&[&status, prefix, line].concat()))), "{prefix}{line}");
+            assert!(!diagnose_files(&pasted(&[&status, prefix, line].concat())).shows_no_fault, "{prefix}{line}");
         }
     }
 }

@@ -1,13 +1,13 @@
-//! Six laws that hold for every report. `diagnose_files` checks the first four, so they cover every fixture of the
-//! other tests. The last two compare two reports, and are tested here.
+//! Six laws that hold for every report. `diagnose_files` checks the first five, so they cover every fixture of the
+//! other tests. The last compares two reports, and is tested here.
 //!
-//! 1. Anonymizing changes no quorum, cause, severity or restart plan.
-//! 2. An all-clear or a restart plan needs the size of the monmap, and a quorum of that size.
-//! 3. A report lists no more monitors than the cluster has, and no all-clear lists a monitor as out of quorum.
+//! 1. Anonymizing changes no quorum, cause or severity.
+//! 2. To say that no fault was recognized, a report needs the size of the monmap, and a quorum of that size.
+//! 3. A report lists no more monitors than the cluster has, and one without faults lists none as out of quorum.
 //! 4. No error says that a member of a stable quorum is down, probing or cut off.
-//! 5. If some output gives an error about a monitor, then a healthy status above that output gives no all-clear or
-//!    restart plan, and the report does not say that the monitor has rejoined.
-//! 6. Appending an unrecognized line to any file of a reassuring input ends the reassurance.
+//! 5. No report certifies the cluster. One without faults states its limits, and suggests no change.
+//! 6. If some output gives an error about a monitor, then a healthy status above that output still gives a fault, and
+//!    the report does not say that the monitor has rejoined.
 
 use std::{fs, io};
 
@@ -36,15 +36,9 @@ const ABSENCE_CAUSES: [&str; 12] = [
     "unresponsive",
 ];
 
-pub(crate) fn is_all_clear(report: &Report) -> bool {
-    report.has_no_fault() || report.restart_plan.is_some() || report.to_markdown(Lang::En).contains("no current fault")
-}
-
-/// Whether the report gives an all-clear, or says that the monitors are healthy or that one can be lost.
-pub(crate) fn is_reassuring(report: &Report) -> bool {
-    let text = report.to_markdown(Lang::En);
-    is_all_clear(report) || text.contains("can tolerate") || text.contains("monitors are healthy")
-}
+/// Claims about the cluster's present safety, which no input can support.
+const CERTIFICATIONS: [&str; 6] =
+    ["can tolerate", "are healthy", "is healthy", "is safe", "safely", "no current fault"];
 
 /// Returns the monitors that an error calls down, probing or cut off.
 pub(crate) fn accused_monitors(report: &Report) -> impl Iterator<Item = &String> {
@@ -71,7 +65,7 @@ fn conclusions(report: &Report, rename: &dyn Fn(&String) -> String) -> Vec<Strin
         "{:?}",
         (quorum.state, names(&quorum.members), quorum.leader.as_ref().map(rename), quorum.monitors)
     ));
-    lines.push(format!("{:?}", (is_all_clear(report), report.restart_plan.as_ref().map(|plan| names(&plan.order)))));
+    lines.push(format!("{:?}", report.shows_no_fault));
     lines
 }
 
@@ -87,7 +81,7 @@ pub(crate) fn check(evidence: &Evidence, report: &Report) {
     assert_eq!(conclusions(&anonymized_report, &real_name), conclusions(report, &String::clone), "law 1: {}", text());
 
     let quorum = &report.quorum;
-    if is_all_clear(report) {
+    if report.shows_no_fault {
         assert_eq!(quorum.monitors, Some(quorum.members.len()), "law 2: {}", text());
         assert!(report.monitors.iter().all(|monitor| monitor.in_quorum != Some(false)), "law 3: {}", text());
     }
@@ -101,6 +95,20 @@ pub(crate) fn check(evidence: &Evidence, report: &Report) {
     );
     let is_stable = quorum.state == QuorumState::Shown;
     assert!(!is_stable || accused_monitors(report).all(|name| !quorum.members.contains(name)), "law 4: {}", text());
+    check_no_certification(report);
+}
+
+fn check_no_certification(report: &Report) {
+    let findings = report.findings.iter().map(|finding| finding.sentences(Lang::En));
+    let text = findings.chain(report.notes.clone()).chain([report.quorum.text.clone()]).collect::<String>();
+    assert!(!CERTIFICATIONS.iter().any(|claim| text.contains(claim)), "law 5: {text}");
+
+    assert_eq!(text.contains("recognized no fault"), report.shows_no_fault, "law 5: {text}");
+    if report.shows_no_fault {
+        assert!(text.contains("only the lines that it recognized, and cannot know what has happened"), "law 5: {text}");
+        let mut steps = report.findings.iter().flat_map(|finding| &finding.next).chain(&report.next);
+        assert!(steps.all(|step| !step.changes_cluster), "law 5: {report:#?}");
+    }
 }
 
 /// Returns the files of each folder of fixtures.
@@ -156,7 +164,7 @@ fn healthy_status(report: &Report) -> String {
 }
 
 #[test]
-fn a_healthy_status_above_an_error_gives_no_all_clear() {
+fn a_healthy_status_above_an_error_does_not_hide_it() {
     let files = fixture_folders().into_iter().chain(causes::fixtures().map(|(_, files)| files)).flatten();
     let mut error_count = 0;
     let mut violations = Vec::new();
@@ -173,31 +181,10 @@ fn a_healthy_status_above_an_error_gives_no_all_clear() {
 
         let report = diagnose_text(&(healthy_status(&alone) + &text));
         let mut rejoins = report.findings.iter().filter(|finding| finding.title.contains("has rejoined"));
-        if is_all_clear(&report) || rejoins.any(|rejoin| rejoin.monitors.iter().any(|name| failed.contains(&name))) {
+        if report.shows_no_fault || rejoins.any(|rejoin| rejoin.monitors.iter().any(|name| failed.contains(&name))) {
             violations.push(format!("{}:\n{}", file.0, alone.to_markdown(Lang::En)));
         }
     }
-    assert!(violations.is_empty(), "law 5:\n{}", violations.join("\n"));
+    assert!(violations.is_empty(), "law 6:\n{}", violations.join("\n"));
     assert!(error_count > 200, "{error_count}");
-}
-
-#[test]
-fn an_unrecognized_last_line_ends_any_reassurance() {
-    const LINES: [&str; 3] = ["systemctl stop ceph-mon@b", "Error ENXIO: no answer", "        the rack lost power"];
-    let mut reassuring_count = 0;
-    for mut folder in fixture_folders().into_iter().chain(causes::fixtures().map(|(_, files)| files)) {
-        folder.retain(|(name, _)| name != "truth.json");
-        for files in folder.chunks(1).chain([&folder[..]]).filter(|files| is_reassuring(&diagnose_files(files))) {
-            reassuring_count += 1;
-            for (index, file) in files.iter().enumerate() {
-                let Some(text) = pasteable_text(file) else { continue };
-                for line in LINES {
-                    let mut changed_files = files.to_vec();
-                    changed_files[index].1 = format!("{}\n{line}\n", text.trim_end()).into();
-                    assert!(!is_reassuring(&diagnose_files(&changed_files)), "law 6: {line} below {}", file.0);
-                }
-            }
-        }
-    }
-    assert!(reassuring_count > 50, "{reassuring_count}");
 }

@@ -48,7 +48,7 @@ fn assert_conflict(older: &[File], newer: &[File]) {
         let report = diagnose_files(&files);
         let names: Vec<&String> = files.iter().map(|(name, _)| name).collect();
         let is_named = |files: &[File]| files.iter().any(|(name, _)| report.quorum.text.contains(name));
-        assert_eq!((report.quorum.state, &report.restart_plan), (QuorumState::Unknown, &None), "{names:?}");
+        assert_eq!(report.quorum.state, QuorumState::Unknown, "{names:?}");
         assert!(is_named(older) && is_named(newer), "{names:?}: {}", report.quorum.text);
     }
 }
@@ -87,7 +87,7 @@ fn other_outputs_that_cannot_both_be_current_are_a_conflict() {
 #[test]
 fn an_empty_stderr_file_is_not_a_failure() {
     let empty = vec![file("mon_status.a.err", ""), file("ceph-s.stderr.txt", "")];
-    assert!(diagnose_files(&[load_matching("healthy", ".txt"), empty].concat()).restart_plan.is_some());
+    assert!(diagnose_files(&[load_matching("healthy", ".txt"), empty].concat()).shows_no_fault);
 }
 
 #[test]

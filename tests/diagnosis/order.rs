@@ -30,10 +30,10 @@ fn as_ceph_log(entries: &str) -> String {
 }
 
 #[track_caller]
-fn assert_no_reassurance(files: &[File], absent: &str) {
+fn assert_has_fault(files: &[File], absent: &str) {
     let (report, page) = (diagnose_files(files), build_case(files).named);
     let text = &page.report(Method::Packages).markdown;
-    assert!(!report.has_no_fault() && report.restart_plan.is_none(), "{text}");
+    assert!(!report.shows_no_fault, "{text}");
     for claim in ["can tolerate", "are healthy", &format!("mon.{absent} dropped out of the quorum but")] {
         assert!(!text.contains(claim), "{claim}: {text}");
     }
@@ -56,7 +56,7 @@ fn a_real_watch_is_diagnosed_by_its_last_election_wherever_it_is_cut() {
             let (report, context) = (diagnose_files(&files), format!("{name}, line {}", index + 1));
             let absent = ["a", "b", "c"].into_iter().find(|name| !members.contains(name));
             if is_electing || absent.is_some() {
-                assert_no_reassurance(&files, absent.unwrap_or_default());
+                assert_has_fault(&files, absent.unwrap_or_default());
             }
             if !is_electing {
                 assert_eq!(report.quorum.members.join(","), members, "{context}");
@@ -70,10 +70,10 @@ fn a_real_watch_is_diagnosed_by_its_last_election_wherever_it_is_cut() {
 }
 
 #[test]
-fn a_healthy_watch_keeps_its_restart_plan() {
+fn a_healthy_watch_shows_no_fault() {
     // This one starts with the entries of an election that precedes the status.
     let report = diagnose_files(&load("watch/healthy.txt"));
-    assert!(report.has_no_fault() && report.restart_plan.is_some(), "{report:#?}");
+    assert!(report.shows_no_fault, "{report:#?}");
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn a_watch_raises_and_clears_health_checks() {
         ),
     ] {
         let report = diagnose_files(&pasted(&text));
-        assert_eq!((faults_in(&report).join("; ").as_str(), report.restart_plan), (expected, None), "{text}");
+        assert_eq!(faults_in(&report).join("; "), expected, "{text}");
     }
 }
 
@@ -122,7 +122,7 @@ fn a_watch_outdates_the_size_and_age_of_the_quorum() {
 }
 
 #[test]
-fn two_quorums_in_an_unknown_order_get_no_all_clear() {
+fn two_quorums_in_an_unknown_order_are_a_fault() {
     let mon_down = entry(30, "[WRN] Health check failed: 1/3 mons down, quorum a,b (MON_DOWN)");
     for log in [
         as_ceph_log(&election(0, 2)),
@@ -136,20 +136,20 @@ fn two_quorums_in_an_unknown_order_get_no_all_clear() {
         let reversed = files.iter().rev().cloned().collect();
         for files in [files, reversed, pasted(&format!("{HEALTHY}$ tail ceph.log\n{log}"))] {
             assert_eq!(faults_in(&diagnose_files(&files)), ["disagreement"], "{log}");
-            assert_no_reassurance(&files, "c");
+            assert_has_fault(&files, "c");
         }
     }
 }
 
 #[test]
 fn a_clock_that_steps_back_during_a_watch_hides_no_failure() {
-    assert_no_reassurance(&pasted(&[HEALTHY, &election(40, 3), &election(0, 2)].concat()), "c");
+    assert_has_fault(&pasted(&[HEALTHY, &election(40, 3), &election(0, 2)].concat()), "c");
 }
 
 #[test]
 fn a_later_status_in_the_same_file_takes_precedence() {
     let recovered = [HEALTHY, &election(0, 2), "^C\n$ ceph -s\n", HEALTHY].concat();
-    assert!(diagnose_files(&pasted(&recovered)).restart_plan.is_some());
+    assert!(diagnose_files(&pasted(&recovered)).shows_no_fault);
     let with_epoch = "e3: 3 mons at {a=10.0.0.1:6789/0,b=10.0.0.2:6789/0,c=10.0.0.3:6789/0}, election epoch 8, \
                       quorum 0,1,2 a,b,c\n";
     assert_eq!(faults_in(&diagnose_files(&pasted(&[with_epoch, DEGRADED].concat()))), ["absent c"]);
@@ -158,6 +158,6 @@ fn a_later_status_in_the_same_file_takes_precedence() {
 #[test]
 fn only_a_watch_clears_the_overall_health() {
     let excerpt = as_ceph_log(&entry(0, "[INF] overall HEALTH_OK"));
-    assert_no_reassurance(&pasted(&(HEALTHY.replace("HEALTH_OK", "HEALTH_WARN") + &excerpt)), "c");
-    assert!(diagnose_files(&load("watch/peon-returns.txt")).has_no_fault());
+    assert_has_fault(&pasted(&(HEALTHY.replace("HEALTH_OK", "HEALTH_WARN") + &excerpt)), "c");
+    assert!(diagnose_files(&load("watch/peon-returns.txt")).shows_no_fault);
 }

@@ -5,7 +5,6 @@ use monscope_diagnosis::findings::Severity;
 use monscope_diagnosis::report::Report;
 use serde_json::{Value, json};
 
-use super::laws::is_all_clear;
 use super::{commands, diagnose_files, faults_in, pasted};
 
 const HEALTHY: &str = "    health: HEALTH_OK\n    mon: 3 daemons, quorum a,b,c (age 2m)\n";
@@ -118,14 +117,14 @@ fn a_row_that_is_neither_healthy_nor_stopped_is_a_warning() {
             assert_eq!(faults_in(&report), ["not_ready c"], "{text}");
             assert_eq!(report.findings[0].severity, Severity::Warning);
             assert!(report.findings[0].evidence[0].text.contains(quote), "{text}");
-            assert!(!is_all_clear(&report) && !text.contains("tolerate") && !text.contains("not running"), "{text}");
+            assert!(!report.shows_no_fault && !text.contains("not running"), "{text}");
         }
-        assert!(is_all_clear(&diagnose_files(&pasted(&(list + HEALTHY)))));
+        assert!(diagnose_files(&pasted(&(list + HEALTHY))).shows_no_fault);
     }
 }
 
 #[test]
-fn only_a_healthy_list_below_a_healthy_status_keeps_the_all_clear() {
+fn only_a_healthy_list_below_a_healthy_status_shows_no_fault() {
     let service_json = |running_count: u8| {
         let placement = json!({"hosts": ["a", "b", "c"]});
         let status = json!({"running": running_count, "size": 3});
@@ -145,6 +144,6 @@ fn only_a_healthy_list_below_a_healthy_status_keeps_the_all_clear() {
         (service_json(3), true),
         (service_json(2), false),
     ] {
-        assert_eq!(is_all_clear(&diagnose_files(&pasted(&[HEALTHY, &list].concat()))), is_healthy, "{list}");
+        assert_eq!(diagnose_files(&pasted(&[HEALTHY, &list].concat())).shows_no_fault, is_healthy, "{list}");
     }
 }

@@ -143,7 +143,7 @@ fn monscopes_own_files_are_skipped_with_one_warning() {
     ]
     .map(|(name, text)| (name.to_owned(), text.into_bytes()));
     assert_eq!(diagnose_files(&files), diagnose_files(&files[..1]));
-    assert!(diagnose_files(&files).restart_plan.is_some());
+    assert!(diagnose_files(&files).shows_no_fault);
     let warnings = file_warnings(&feed_reader(&files, Window::default()).into_reading().problems, Lang::En);
     assert!(matches!(&warnings[..], [warning] if warning.contains("run.svg, run.html: skipped")), "{warnings:?}");
     assert_eq!(faults_in(&diagnose_files(&files[4..])), faults_in(&diagnose_files(&pasted(&degraded))));

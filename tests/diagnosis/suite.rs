@@ -12,7 +12,6 @@ mod errors;
 mod failures;
 mod faults;
 mod filtered;
-mod gaps;
 mod history;
 mod later_output;
 mod laws;
@@ -27,13 +26,14 @@ mod page;
 mod peers;
 mod process_lists;
 mod ranks;
+mod risks;
 mod safety;
 mod secrets;
 mod sharing;
 mod sources;
 mod sync_loop;
-mod tolerance;
 mod tools;
+mod unread;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -106,7 +106,6 @@ fn faults_in(report: &Report) -> Vec<String> {
 
 /// Returns every command that the report suggests.
 fn commands(report: &Report) -> Vec<&str> {
-    let plan = report.restart_plan.iter().flat_map(|plan| &plan.steps);
-    let steps = report.findings.iter().flat_map(|finding| &finding.next).chain(&report.next).chain(plan);
+    let steps = report.findings.iter().flat_map(|finding| &finding.next).chain(&report.next);
     steps.flat_map(|step| &step.commands).map(String::as_str).collect()
 }

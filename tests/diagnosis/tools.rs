@@ -32,18 +32,17 @@ fn diagnose_with_quorum(method: Method, message: &str) -> Report {
 }
 
 fn steps(report: &Report) -> impl Iterator<Item = &NextStep> {
-    let plan = report.restart_plan.iter().flat_map(|plan| &plan.steps);
-    report.findings.iter().flat_map(|finding| &finding.next).chain(&report.next).chain(plan)
+    report.findings.iter().flat_map(|finding| &finding.next).chain(&report.next)
 }
 
 fn has_command(step: &NextStep, words: &str) -> bool {
     step.commands.iter().any(|command| command.contains(words))
 }
 
-/// A report for every cause, for the rebuilds that need a quorum, and with a restart plan.
+/// A report for every cause, and for the rebuilds that need a quorum.
 fn all_reports(method: Method) -> Vec<Report> {
     let rebuilds = [STORE_MISSING, REMOVED, WRONG_KEY].map(|message| pasted(&[STATUS_WITHOUT_C, message].concat()));
-    let inputs = fixtures().map(|(_, files)| files).chain(rebuilds).chain([pasted(HEALTHY_STATUS)]);
+    let inputs = fixtures().map(|(_, files)| files).chain(rebuilds);
     inputs.map(|files| diagnose_for_method(method, &files)).collect()
 }
 
@@ -114,7 +113,7 @@ fn diverged_stores_are_an_error_and_nothing_is_rebuilt() {
     let report = diagnose_for_method(Method::Packages, &pasted(&[HEALTHY_STATUS, lines].concat()));
     assert_eq!(report.findings[0].title, "a scrub found that the stores of mon.a and mon.b differ");
     assert_eq!(report.findings[0].severity.label(Lang::En), "error");
-    assert!(!report.has_no_fault() && report.restart_plan.is_none());
+    assert!(!report.shows_no_fault);
     assert!(steps(&report).all(|step| !step.changes_cluster));
 }
 

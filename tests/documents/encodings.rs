@@ -111,7 +111,6 @@ fn a_separator_and_an_option_are_not_quoted_printable() {
     let evidence = reader.into_reading().evidence;
     let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
     assert_eq!(report.quorum.members, ["a", "b"]);
-    assert!(report.restart_plan.is_none());
 
     let config_map = load("pasted/around/23-kubectl-configmap.txt");
     let monitors = |text: &str| open(text).map(|scenario| scenario.monitors).expect("a ConfigMap");

@@ -7,15 +7,21 @@ import { diagnose, monStat, openLogs, pasted, recorded, reportOf, submit } from 
 
 const withPage = harness();
 
-test("a healthy cluster is told what it can lose, and what a restart costs", () =>
+test("a report on healthy input states its limits, opens the guide, and simulates restarts", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     const diagnosis = await diagnose(page, monStat("0,1,2,3,4 a,b,c,d,e"));
     await diagnosis.getByRole("heading", { name: /^Quorum: 5 of 5 \(mon\.a/ }).waitFor();
-    await diagnosis.getByText("can tolerate the loss of 2 monitors if one of the others is allowed").waitFor();
+    await diagnosis.getByText(/recognized no fault in the input.*cannot know what has happened since/).waitFor();
+    assert.doesNotMatch(await diagnosis.innerText(), /tolerate|systemctl/);
     const hasText = /a restart with 5 s of downtime blocks map updates for \d+ to \d+ s/;
     const costs = diagnosis.getByRole("listitem").filter({ hasText });
     assert.equal(await costs.count(), 5);
     assert.match(await costs.last().textContent(), /^Stop mon\.a/, "the leader last");
+
+    await diagnosis.getByRole("button", { name: "Open the guide for restarts" }).click();
+    await diagnosis.getByText("To replace a working monitor").waitFor();
+    const focused = await diagnosis.locator(":focus").textContent();
+    assert.equal(focused, "Restart, upgrade, add or remove a monitor");
     assert.equal(await page.overhang(), 0);
     page.assertNoComplaints();
   }));
@@ -93,7 +99,7 @@ test("a log says who called elections and why, and a run like it stands on the s
     page.assertNoComplaints();
   }));
 
-test("a shared scenario has no restart plan, but Ceph output in a URL does", () =>
+test("a shared scenario says what it lacks, but Ceph output in a URL is complete", () =>
   withPage({}, async (page) => {
     const status = monStat("0,1,2,3,4 a,b,c,d,e");
     const report = reportOf(page);
@@ -102,8 +108,8 @@ test("a shared scenario has no restart plan, but Ceph output in a URL does", () 
       await page.open(query);
       for (const step of [() => {}, () => page.page.reload()]) {
         await step();
-        await report.getByRole("heading", { name: "Restart plan" }).waitFor();
-        await report.getByText("can tolerate the loss of 2 monitors").waitFor();
+        await report.getByText("recognized no fault in the input").waitFor();
+        assert.doesNotMatch(await report.innerText(), /shared scenario/);
       }
     }
     await page.share("Link");
@@ -111,7 +117,7 @@ test("a shared scenario has no restart plan, but Ceph output in a URL does", () 
     await recipient.goto(await page.region.getByRole("textbox", { name: "Link to this moment" }).inputValue());
     const shared = recipient.getByRole("region", { name: "Diagnosis" });
     await shared.getByText("rebuilt from a shared scenario").waitFor();
-    assert.doesNotMatch(await shared.innerText(), /can tolerate|one at a time in this order/);
+    await shared.getByRole("button", { name: /Stop mon\.a/ }).waitFor();
     page.assertNoComplaints();
   }));
 
@@ -167,12 +173,12 @@ test("status output and logs are diagnosed together", () =>
     page.assertNoComplaints();
   }));
 
-test("a health check is shown, and a cluster with a full disk gets no restart plan", () =>
+test("a health check is a fault, even if all monitors are in quorum", () =>
   withPage({}, async (page) => {
     const status = "health: HEALTH_ERR\nmon c is very low on available space\nmon: 3 daemons, quorum a,b,c (age 5m)";
     const diagnosis = await diagnose(page, status);
     await diagnosis.getByText("mon.c is almost out of disk space.").waitFor();
-    assert.doesNotMatch(await diagnosis.textContent(), /to restart all/i);
+    assert.doesNotMatch(await diagnosis.textContent(), /recognized no fault/);
     page.assertNoComplaints();
   }));
 

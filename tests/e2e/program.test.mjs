@@ -137,7 +137,9 @@ test("why ignores every file that embed writes, also in an archive", async (t) =
   const archive = path.join(folder, "evidence.tar");
   assert.equal(spawnSync("tar", ["-cf", archive, "-C", folder, "evidence"]).status, 0);
   for (const input of [evidence, archive]) {
-    assert.match(run(["why", input]).stdout, /no current fault/, input);
+    const { stdout } = run(["why", input]);
+    assert.match(stdout, /recognized no fault/, input);
+    assert.doesNotMatch(stdout, /could not read/, input);
   }
 });
 

@@ -175,25 +175,23 @@ test("evidence is added to the case, bad input changes nothing, and a reload kee
     page.assertNoComplaints();
   }));
 
-test("an unrecognized paste takes the restart plan away, also after a reload, until a fresh status is pasted", () =>
+test("a damaged status makes the quorum unknown, also after a reload, until a fresh status is pasted", () =>
   withPage({}, async (page) => {
     const healthy = monStat("0,1,2,3,4 a,b,c,d,e");
     const report = reportOf(page);
-    const allClear = report.getByText(/no current fault/);
-    const plan = report.getByText("Restart plan");
+    const quorum = report.getByRole("heading", { name: /^Quorum: 5 of 5/ });
     await submit(page, healthy);
-    await allClear.waitFor();
-    await plan.waitFor();
+    await quorum.waitFor();
 
-    await submit(page, "systemctl stop ceph-mon@b");
-    const request = report.getByText(/did not understand line 1 of paste 2 \(systemctl stop ceph-mon@b\)/);
+    await submit(page, '{"election_epoch": 12, "quorum": [0,');
+    const request = report.getByText("could not parse a later status at line 1 of paste 2");
     await request.waitFor();
     await page.page.reload();
     await request.waitFor();
-    assert.deepEqual([await allClear.count(), await plan.count()], [0, 0]);
+    assert.equal(await quorum.count(), 0);
 
     await submit(page, healthy);
-    await plan.waitFor();
+    await quorum.waitFor();
     page.assertNoComplaints();
   }));
 

@@ -135,7 +135,7 @@ fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
 
     let is_evidence = has_logs || is_status_output(&files, lang)?;
     if is_evidence {
-        // The page must know what it lacks, or it could call the cluster healthy.
+        // Pass the unreadable files too, so that the report names them.
         let placeholder = |path| UserFile { path, pipe_contents: Some(UNREAD_PLACEHOLDER.into()) };
         files.extend(unread.paths.into_iter().map(placeholder));
     } else {

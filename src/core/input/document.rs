@@ -4,7 +4,7 @@ use super::beside_status;
 use super::exported_page::exported_scenario;
 use super::scenario_text::{self, ScenarioText, has_scenario_fields};
 use crate::scenario::format::read::Reader;
-use crate::scenario::format::text::{has_valid_syntax, is_statement, statement_keyword, statement_keywords};
+use crate::scenario::format::text::{has_valid_syntax, statement_keywords};
 use crate::scenario::syntax::{DocError, Position, Value, json};
 use crate::scenario::{self, Scenario, limits};
 use crate::status_import::listing::{self, hint};
@@ -86,16 +86,6 @@ pub fn mask_secret_keys(document: &str) -> Option<String> {
 /// Whether the text is JSON that shares a field name, such as `monitors`, with scenarios, but does not claim to be one.
 pub fn only_resembles_scenario(text: &str) -> bool {
     text.trim_start().starts_with('{') && has_scenario_fields(text) && !has_version_field(text)
-}
-
-/// Whether a text is plainly a scenario, even if it has errors. One statement could be a sentence, such as
-/// `monitors are down`.
-pub fn claims_to_be_scenario(text: &str) -> bool {
-    if text.trim_start().starts_with('{') {
-        return has_version_field(text);
-    }
-    let has_monitors = text.lines().any(|line| statement_keyword(line) == Some("monitors"));
-    has_monitors && text.lines().filter(|line| is_statement(line)).nth(1).is_some()
 }
 
 fn has_version_field(text: &str) -> bool {
@@ -187,12 +177,7 @@ pub fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, DocErro
         }
     }
 
-    let mut outputs = Outputs::from_text(&strip_formatting(other_text));
-    // Below a status, `kill b` may be a shell command.
-    if has_statements && let Some(remainder) = &mut outputs.remainder {
-        remainder.restore_lines(document, without_statements);
-    }
-
+    let outputs = Outputs::from_text(&strip_formatting(other_text));
     let found_scenario = match outputs.merge() {
         Ok(scenario) => Ok(FoundScenario::Derived(scenario)),
         Err(status_error) if !outputs.is_empty() => Err(explain_unusable_input(other_text, status_error)),

@@ -79,8 +79,6 @@ pub struct ReportFilter {
     is_in_report: bool,
     /// The line number at which the first report begins.
     pub first_line_number: Option<u64>,
-    /// The line number at which the last report begins.
-    pub last_start_line: Option<u64>,
 }
 
 impl ReportFilter {
@@ -96,16 +94,9 @@ impl ReportFilter {
         self.is_in_report = continues_report || begins_report(&line);
         if self.is_in_report && !continues_report {
             self.first_line_number.get_or_insert(line_number);
-            self.last_start_line = Some(line_number);
         }
         self.is_in_report
     }
-}
-
-/// Matches the first event in JSON, and the subtitle in text: `3 monitors · Luminous · classic · seed 0`.
-pub fn begins_run_output(line: &[u8]) -> bool {
-    let line = String::from_utf8_lossy(&line[..line.len().min(MAX_SCANNED_LINE_BYTES)]);
-    line.starts_with("{\"id\":1,\"at_ms\":") || line.matches(" · ").count() >= 3
 }
 
 fn begins_report(line: &str) -> bool {

@@ -4,7 +4,7 @@ use super::commands::{FORMATS, LineCursor, OutputFormat, ParseResult, text_field
 use super::listing::hint;
 use super::objects::{Fragment, find_fragments, unescape};
 use super::outputs::Outputs;
-use super::remainder::OutputSpan;
+use super::spans::OutputSpan;
 use super::{xml, yaml};
 use crate::scenario::syntax::json::print;
 use crate::scenario::syntax::{Data, DocError, Node, Position, Value};
@@ -29,7 +29,7 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
         }
     }
     for value in yaml::find_values(&non_json_text) {
-        scan_yaml_or_xml(&value, depth, outputs);
+        scan_value(&Node::root(&value), depth, outputs);
         outputs.end_spans([OutputSpan::of_value(&value)]);
     }
     for (value, range) in xml::find_values(&non_json_text) {
@@ -37,22 +37,11 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
         let span = OutputSpan::of_range(&non_json_text, range);
         let saved_outer_line = outputs.outer_line;
         outputs.outer_line = saved_outer_line.or(Some(span.first_line));
-        scan_yaml_or_xml(&value, depth, outputs);
+        scan_value(&Node::root(&value), depth, outputs);
         outputs.outer_line = saved_outer_line;
         outputs.end_spans([span]);
     }
     scan_lines(&non_json_text, outputs);
-}
-
-fn scan_yaml_or_xml(value: &Value, depth: usize, outputs: &mut Outputs) {
-    let node = Node::root(value);
-    scan_value(&node, depth, outputs);
-
-    // Health checks are read only from text and JSON.
-    let health = node.get("health").and_then(|health| text_field(&health, "status"));
-    if health.is_some_and(|health| health != "HEALTH_OK") {
-        outputs.reject_span();
-    }
 }
 
 /// Parses the JSON values in `text`, and returns the text without them.

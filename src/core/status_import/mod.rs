@@ -13,7 +13,7 @@ mod objects;
 pub mod observation;
 mod outputs;
 pub mod refusal;
-mod remainder;
+mod spans;
 mod summary;
 pub mod surroundings;
 pub(crate) mod whitespace;
@@ -24,7 +24,6 @@ use listing::Listing;
 pub use listing::plain_addr as plain_address;
 use observation::Monmap;
 pub use outputs::Outputs;
-pub use remainder::{LineUse, Remainder, is_part_of_status};
 
 use crate::scenario::syntax::Value;
 

@@ -3,7 +3,7 @@
 use std::iter::Peekable;
 use std::str::Chars;
 
-use super::remainder::OutputSpan;
+use super::spans::OutputSpan;
 use crate::scenario::syntax::json::{parse, parse_value};
 use crate::scenario::syntax::{Cursor, Data, DocError, Position, Value};
 

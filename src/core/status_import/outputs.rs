@@ -9,7 +9,7 @@ use super::gather;
 use super::listing::Listing;
 use super::observation::{Fact, Observation, Source};
 use super::refusal::with_next_step;
-use super::remainder::{OutputSpan, OutputUse, Remainder};
+use super::spans::{self, OutputSpan, OutputUse};
 use crate::mon::Release;
 use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Node, Position, Value};
@@ -32,8 +32,8 @@ pub struct Outputs {
     /// What came of the outputs that were added since the last call of `end_spans`.
     pending_uses: Vec<OutputUse>,
     spans: Vec<(OutputSpan, OutputUse)>,
-    /// The end of the text, if the outputs were read from one.
-    pub remainder: Option<Remainder>,
+    /// The first line of a status that was not parsed, and that follows every status in the text that was.
+    pub damaged_status_line: Option<u32>,
     /// While nested text is being scanned, the line of the file that contains it. Outputs in the nested text are
     /// reported at this line.
     pub(super) outer_line: Option<u32>,
@@ -56,7 +56,7 @@ impl Outputs {
         if !outputs.entries.is_empty() {
             outputs.stretch_check_source = find_stretch_check(text);
         }
-        outputs.remainder = Some(Remainder::new(text, &outputs.spans));
+        outputs.damaged_status_line = spans::find_damaged_status(text, &outputs.spans);
         outputs
     }
 
@@ -90,11 +90,6 @@ impl Outputs {
         if let Some(output_use) = self.pending_uses.drain(..).max() {
             self.spans.extend(spans.into_iter().map(|span| (span, output_use)));
         }
-    }
-
-    /// Marks the outputs since the last call of `end_spans` as understood only in part.
-    pub(super) fn reject_span(&mut self) {
-        self.pending_uses.push(OutputUse::Rejected);
     }
 
     pub(super) fn record_error(&mut self, error: DocError) {
@@ -178,6 +173,11 @@ impl Outputs {
         self.spans.iter().flat_map(|(span, _)| span.first_line..=span.last_line).collect()
     }
 
+    /// Whether the text has a status that was parsed.
+    pub fn has_status(&self) -> bool {
+        spans::last_status_line(&self.spans).is_some()
+    }
+
     pub(crate) fn has_command(&self, command: &str) -> bool {
         self.entries.iter().any(|output| output.command == command)
     }
@@ -189,7 +189,8 @@ impl Outputs {
         if let Some(error) = &self.parse_error {
             warnings.push((Phrase::GivenLeftOut, error.line.into()));
         } else if unknown_state.is_none()
-            && let Some(line) = self.remainder.as_ref().and_then(Remainder::damaged_status_line)
+            && self.has_status()
+            && let Some(line) = self.damaged_status_line
         {
             warnings.push((Phrase::GivenLeftOut, line.into()));
         }

@@ -27,8 +27,12 @@ phrases! {
     SummaryLeadsAlone = "only the leader, {leader}",
     DiagnosisUnsaid = "The input does not show whether there is a quorum.",
     DiagnosisNoSpare = "If one more monitor fails, the cluster will lose quorum.",
-    DiagnosisSpareOne = "The cluster can tolerate the loss of one monitor if the others can reach each other.",
-    DiagnosisSpare = "The cluster can tolerate the loss of {spare} monitors if the others can reach each other.",
+    SummaryNewestStatus = "This is what the newest status in the input shows.",
+    SummaryNoFault = "monscope recognized no fault in the input.",
+    SummaryNoMonitorFault = "monscope recognized no fault of the monitors in the input.",
+    SummaryLimits = "It checked only the lines that it recognized, and cannot know what has happened since. For \
+        restarts, see the troubleshooting guide \"Restart, upgrade, add or remove a monitor\".",
+    SummaryDamagedStatus = "monscope could not parse a later status at line {line} of {file}. Diagnose a fresh status.",
 
     // Parts of a report.
     ReportError = "error",
@@ -43,7 +47,7 @@ phrases! {
     ReportInferred = "inferred",
     ReportPossible = "possible: the evidence also fits other causes",
     ReportMonitors = "Monitors",
-    ReportRestartPlan = "Restart plan",
+    ReportRestartGuide = "docs/troubleshooting.md#restart-upgrade-add-or-remove-a-monitor",
     ReportTimes = "({count} times)",
     ReportPeriod = "from {from} to {to}",
     ReportRepeated = "{count} times from {from} to {to}, on average every {span}",
@@ -88,6 +92,9 @@ phrases! {
         cluster separately.",
     NoteUnrelated = "The output from {mons} was ignored because it comes from another cluster: both the fsid and the \
         monmap members differ. Diagnose each cluster separately.",
+    NoteScenario = "This report was rebuilt from a shared scenario, which has no health checks, logs or connection \
+        scores. The original Ceph output may show faults that are missing here.",
+    NoteUnreadFiles = "monscope could not read all of {files}, which may show a fault.",
     InputTruncated = "the compressed file is truncated, so only the first part was read",
     InputDamaged = "the compressed file is corrupt, so the data read from it may be wrong",
     InputScenario = "this is a scenario, not output from a Ceph cluster",
@@ -99,13 +106,12 @@ phrases! {
         real cluster, this can take up to 30 s.",
     DiagnosisNoCure = "In the simulation, starting {mons} does not restore the quorum.",
     PredictedRestart = "In the simulation, restarting {mon} with 5 s of downtime blocks map updates for {range}.",
-    DiagnosisRestart = "In the simulation, a restart with 5 s of downtime blocks map updates for {restart}. If the \
-        monitor stays down, updates are blocked for {stop}.",
+    DiagnosisRestart = "In the simulation, a restart with 5 s of downtime blocks map updates for {restart}, and a stop \
+        blocks them for {stop}.",
     DiagnosisRestartFatal = "If this monitor stops, the cluster will have no quorum until the monitor is running \
         again.",
     DiagnosisOneHost = "{mons} are on the same host, {place}. If that host fails, the cluster will lose quorum.",
     DiagnosisOneSite = "{mons} are at the same site, {place}. If that site fails, the cluster will lose quorum.",
-    DiagnosisOrder = "If you need to restart all monitors, restart them one at a time in this order: {mons}.",
 
     // The titles of the guides in docs/troubleshooting.md.
     ClinicTooFew = "No quorum",
@@ -136,17 +142,9 @@ phrases! {
         are older or from another cluster, or collect all the output again, and repeat the diagnosis. If new output \
         conflicts too, the monitors may be holding repeated elections; their logs would show that.",
     StatusConflict = "unknown (the files conflict)",
-    ToleranceCounted = "The cluster can tolerate the loss of {spare} monitors if one of the others is allowed to lead \
-        (see `ceph mon dump`) and they can reach each other.",
     ToleranceOneLeader = "The cluster cannot tolerate the loss of {mon}: no other monitor in the quorum is allowed to \
         lead.",
     ToleranceLink = "The cluster cannot tolerate the loss of {mons}: {ends} cannot reach each other.",
-    ReportChecked = "Checked, with no current fault recognized: {checked}. Not checked: {unchecked}.",
-    CheckedQuorum = "quorum membership",
-    CheckedHealth = "monitor health checks",
-    CheckedLogs = "log messages",
-    CheckedPast = "earlier outages",
-    CheckedStores = "the contents of the monitors' stores",
     NoteAnonymized = "This report is anonymized. Monitor names such as MON_1, addresses, fsids and file names are \
         placeholders. Replace them with the real values before you run a command.",
     RealNames = "The real names, which are not part of the report: {names}",
@@ -173,22 +171,8 @@ phrases! {
         allows one. List the disallowed leaders:",
     ToleranceDoubtful = "Some monitors cannot reach each other, so the cluster may not tolerate the loss of a \
         monitor.",
-    GapScenario = "This report was rebuilt from a shared scenario, which has no health checks, logs or \
-        connection scores, so it does not show whether a monitor can be stopped safely. For a restart plan, diagnose \
-        the Ceph output itself.",
-    GapUnreadFile = "monscope could not read all of {file}, which may show a fault. Before you stop a monitor, \
-        diagnose a fresh status, either with a readable copy of that file or without it.",
-    GapUnknownLine = "monscope did not understand {line}, so the quorum in this report may be out of date. Before \
-        you stop a monitor, diagnose a fresh status.",
-    GapUnansweredQuery = "The command on {line} printed nothing, so the quorum in this report may be out of date. \
-        Before you stop a monitor, diagnose a fresh status.",
-    GapDamagedStatus = "monscope could not parse a later status at {line}. Diagnose a fresh status.",
-    GapLine = "line {line} of {file}",
-    GapQuotedLine = "line {line} of {file} (`{text}`)",
-    ToleranceCountedOne = "The cluster can tolerate the loss of one monitor if one of the others is allowed to lead \
-        (see `ceph mon dump`) and they can reach each other.",
     ToleranceUnknownRules = "The leader does not have the lowest rank, so the other monitors may not be allowed to \
-        lead. Before you stop a monitor, add the output of `ceph mon dump`.",
+        lead (see `ceph mon dump`).",
     ConflictStorm = "{first} shows a stable quorum, but {second} ends during repeated elections.",
     NoteMissingSocket = "A missing admin socket can also mean that the command did not run on the monitor's host or in \
         its container.",

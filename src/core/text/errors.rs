@@ -111,9 +111,6 @@ phrases! {
     HostDownUnnamed = "the quorum is incomplete, possibly because a host is down or cut off",
     HostDownLikely = "Ceph also reports a failed host, but the input does not show whether a monitor is on it.",
     OtherChecks = "Ceph reports health checks about {topics}, which monscope does not diagnose",
-    OtherChecksHealthy = "the monitors are healthy; the health checks concern {topics}, which monscope does not \
-        diagnose",
-    OtherChecksOnly = "the health checks in the input concern {topics}, which monscope does not diagnose",
     SlowOsds = "The slow operations are on {osds}.",
     TopicHosts = "hosts",
     TopicOsds = "OSDs",

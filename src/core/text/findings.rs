@@ -206,8 +206,7 @@ phrases! {
     OtherFsid = "{mons} ignored a monitor that has a different fsid",
     OtherKey = "authentication failed between {mons} and another daemon or client",
     Unrecognized = "{mons} logged errors that monscope does not recognize",
-    Unexplained = "monscope did not recognize or cannot explain some of the input, so it cannot rule out a monitor \
-        fault",
+    Unexplained = "monscope did not recognize or cannot explain some of the input, which may show a monitor fault",
     Maintenance = "{mons} was stopped cleanly and has rejoined; this is not a fault",
     MaintenancePlural = "{mons} were stopped cleanly and have rejoined; this is not a fault",
 

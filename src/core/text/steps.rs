@@ -98,10 +98,6 @@ phrases! {
         documentation.",
 
     // The restart plan.
-    StepPlanCheck = "Before each restart, check that there are no monitor warnings, that the other monitors can reach \
-        each other, and that one of them is neither a disallowed leader nor the tiebreaker. `ok-to-stop` only counts \
-        monitors, so its approval is not enough:",
-    StepPlanRestart = "Restart the monitor on {host}, and wait for it to rejoin the quorum:",
 
     // Collecting input.
     StepCollectStatus = "On {host}, save the monitor's state. This works without a quorum:",

@@ -60,7 +60,7 @@ phrases! {
     CaseLogTab = "Event log",
     CaseFindings = "Findings",
     CaseNextSteps = "Next steps",
-    CaseNothingToDo = "The checks above lead to no next step.",
+    CaseRestartGuide = "Open the guide for restarts",
     CaseLikely = "Likely explanation: {likely}",
     CaseQuotes = "Evidence ({count})",
     CaseEvents = "Events in the logs",

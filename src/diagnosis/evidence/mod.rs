@@ -13,7 +13,6 @@ mod clusters;
 mod collector;
 pub(crate) mod detail;
 mod file_names;
-pub(crate) mod gaps;
 mod install;
 pub(crate) mod leader;
 pub mod logs;

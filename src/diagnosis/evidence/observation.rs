@@ -1,6 +1,6 @@
 //! Observations: the facts in the input, each with its reporter, time, file and line.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use monscope_core::input::instant::Instant;
 use monscope_core::mon::State;
@@ -8,7 +8,6 @@ use monscope_core::status_import::cluster::{self, ClusterView};
 use monscope_core::status_import::observation::{self as status, Answer, Monmap, Quorum, Source};
 
 use super::detail::{CrashKind, Detail, SlowOps};
-use super::gaps::Gap;
 use super::logs::Kind;
 use super::timeline::ClusterChange;
 use crate::shell::Install;
@@ -29,10 +28,20 @@ pub struct Evidence {
     /// Whether the logs have entries, but none in the period that was asked for.
     pub(crate) is_outside_window: bool,
     pub(crate) is_anonymized: bool,
-    /// The parts of the input that could show a fault which is missing from the observations.
-    pub(crate) gaps: Vec<Gap>,
+    /// Whether the observations were rebuilt from a scenario, which has no health checks or logs.
+    pub(crate) is_from_scenario: bool,
+    /// The indexes of the files that may be evidence, but were not read to their end or not recognized.
+    pub(crate) unread_files: BTreeSet<usize>,
+    pub(crate) damaged_status: Option<DamagedStatus>,
     /// How Ceph appears to be installed.
     pub install: Install,
+}
+
+/// The location of a status that could not be parsed, and that is newer than one that could.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct DamagedStatus {
+    pub(crate) file: usize,
+    pub(crate) line: u64,
 }
 
 impl Evidence {
@@ -60,9 +69,8 @@ impl Evidence {
     /// Replaces the text of each excerpt with a number.
     pub(super) fn remove_excerpts(&mut self) {
         let mut numbers = BTreeMap::new();
-        let sources = self.observations.iter_mut().map(|observation| &mut observation.source);
-        for source in sources.chain(self.gaps.iter_mut().map(|gap| &mut gap.source)) {
-            source.text.anonymize(&mut numbers);
+        for observation in &mut self.observations {
+            observation.source.text.anonymize(&mut numbers);
         }
     }
 }

@@ -6,7 +6,6 @@ use monscope_core::sim::{MonSpec, default_addr};
 use monscope_core::status_import::facts::new_member;
 use monscope_core::status_import::observation::{Answer, Member, Monmap, Quorum, Source};
 
-use super::gaps::{Gap, GapKind};
 use super::observation::{Evidence, Fact, Observation};
 
 /// The commands whose output always has the whole monmap.
@@ -16,11 +15,7 @@ const MONMAP_COMMANDS: [&str; 4] =
 impl Evidence {
     /// Recovers evidence from a saved scenario that was imported from status output.
     pub fn of_scenario(scenario: &Scenario) -> Self {
-        Self {
-            observations: scenario_observations(scenario),
-            gaps: vec![Gap::in_file(GapKind::Scenario, 0)],
-            ..Self::default()
-        }
+        Self { observations: scenario_observations(scenario), is_from_scenario: true, ..Self::default() }
     }
 }
 

@@ -48,7 +48,7 @@ impl Reading {
     }
 }
 
-fn format_files(files: &[&str], lang: Lang) -> String {
+pub(crate) fn format_files(files: &[&str], lang: Lang) -> String {
     // List one extra file rather than write "and 1 more files".
     if files.len() <= MAX_FILES_PER_WARNING + 1 {
         return files.join(", ");

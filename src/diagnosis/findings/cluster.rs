@@ -7,12 +7,11 @@ use monscope_core::status_import::cluster::{ClusterView, choose_monmap, is_unrel
 use monscope_core::status_import::observation::{Monmap, parse_rank_placeholder};
 
 use super::conflict::{self, Conflict};
+use super::failure;
 use super::finding::Finding;
 use super::monitor::{Monitor, is_check_cleared, latest};
 use super::quorum::{self, QuorumState, Verdict, VerdictInputs};
 use super::rules::Severity;
-use super::{failure, gaps};
-use crate::evidence::gaps::Gap;
 use crate::evidence::logs::Kind;
 use crate::evidence::observation::{Evidence, Fact, Message, Observation, QuorumClaim};
 
@@ -25,7 +24,6 @@ const MAX_LOG_AGE_US: i64 = 24 * 3_600 * 1_000_000;
 /// Everything that the input shows about a cluster.
 pub(crate) struct Cluster<'a> {
     pub(crate) observations: &'a [Observation],
-    pub(crate) gaps: &'a [Gap],
     pub(crate) monmap: Option<&'a Monmap>,
     /// All known monitors, with the members of the monmap first.
     pub monitors: Vec<Monitor<'a>>,
@@ -63,15 +61,13 @@ impl<'a> Cluster<'a> {
             .map(|monitor| monitor.name)
             .filter(|name| !quorum::own_cluster_evidence(name, observations).is_empty())
             .collect();
-        let gaps = &evidence.gaps[..];
-        let has_damaged_status = gaps::damaged_status(gaps).is_some();
         let inputs = VerdictInputs {
             observations,
             monitors: &monitors,
             monmap,
             logs_end,
             standalone_monitors,
-            has_damaged_status,
+            has_damaged_status: evidence.damaged_status.is_some(),
         };
         let verdict = quorum::determine_verdict(&inputs, conflicts);
         // The verdict may have found more conflicts.
@@ -88,7 +84,7 @@ impl<'a> Cluster<'a> {
             };
         }
 
-        Self { observations, gaps, monmap, monitors, ambiguous_monitors, unrelated_monitors, verdict, logs_end }
+        Self { observations, monmap, monitors, ambiguous_monitors, unrelated_monitors, verdict, logs_end }
     }
 
     /// Returns the current quorum, if its members are known.

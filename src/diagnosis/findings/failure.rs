@@ -1,7 +1,7 @@
 //! Decides whether the last evidence about a monitor is a failure.
 //!
 //! The rules discard the evidence against a member of the quorum. But status output has no timestamp, and may be older
-//! than that evidence. The failures that are found here remain, so that such a status cannot give an all-clear.
+//! than that evidence. The failures that are found here remain, so that such a status cannot hide them.
 
 use monscope_core::input::instant::Instant;
 use monscope_core::mon::State;

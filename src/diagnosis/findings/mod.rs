@@ -7,13 +7,12 @@ pub(crate) mod cluster;
 pub(crate) mod conflict;
 mod failure;
 pub(crate) mod finding;
-pub(crate) mod gaps;
 mod monitor;
 pub(crate) mod observed;
 mod options;
 pub(crate) mod quorum;
+pub(crate) mod risk;
 pub(crate) mod rules;
-pub(crate) mod tolerance;
 pub(crate) mod wording;
 
 pub use cause::Cause;

@@ -15,21 +15,19 @@ pub use verdict::QuorumSummary;
 use monscope_core::scenario::{Scenario, is_placeholder_name};
 use monscope_core::status_import::cluster::{ClusterView, is_monmap_outdated};
 use monscope_core::text::{Lang, LocalizedText, Phrase};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use crate::evidence::Reading;
-use crate::evidence::detail::HealthTopic;
-use crate::evidence::gaps::GapKind;
 use crate::evidence::logs::Run;
-use crate::evidence::observation::{Evidence, Fact, Observation, QuorumClaim};
+use crate::evidence::observation::{Evidence, Fact, Observation};
+use crate::evidence::warnings::format_files;
 use crate::findings::cluster::Cluster;
 use crate::findings::conflict::Conflict;
 use crate::findings::finding::{Finding, FindingWriter, NextStep};
 use crate::findings::quorum::QuorumState;
-use crate::findings::rules::{self, COLLECT_CLUSTER_STATUS, COLLECTION_STEPS, RESTART_PLAN, RuleMatch, Severity};
-use crate::findings::tolerance::Tolerance;
+use crate::findings::rules::{self, COLLECT_CLUSTER_STATUS, COLLECTION_STEPS, RuleMatch, Severity};
 use crate::findings::wording::{name, names};
-use crate::findings::{Cause, MonitorStatus, Options, gaps, observed};
+use crate::findings::{Cause, MonitorStatus, Options, observed};
 use crate::shell::Method;
 use events::Event;
 use prediction::Prediction;
@@ -43,40 +41,18 @@ pub struct Report {
     pub monitors: Vec<MonitorStatus>,
     /// Steps for collecting more evidence, if the input shows neither a fault nor a quorum of all monitors.
     pub next: Vec<NextStep>,
-    /// A plan for a rolling restart. Offered only for a healthy cluster.
-    pub restart_plan: Option<RestartPlan>,
     /// Simulated outage and recovery times. Empty until [`Report::predict`] is called.
     pub(crate) predictions: Vec<Prediction>,
     /// The assumptions and caveats of the diagnosis.
     pub notes: Vec<String>,
-    /// A summary of the checks that were and were not made. Set only if no fault was found.
-    #[serde(skip)]
-    pub(crate) checks: Option<String>,
-    /// The index of the entry in `notes` that says which monitor is assumed to be the leader.
-    #[serde(skip)]
-    pub(crate) leader_guess_index: Option<usize>,
     /// The summary of the elections, and then the incidents, the most serious first.
     #[serde(skip)]
     pub(crate) events: Vec<Event>,
     #[serde(skip)]
     pub(super) has_logs: bool,
+    /// Whether the input shows a quorum of all monitors, and no fault was recognized in it.
     #[serde(skip)]
-    pub(crate) lacks_evidence: bool,
-    /// Whether unread or unrecognized input has changed the verdict, so that `next` asks for a new status.
-    #[serde(skip)]
-    pub(crate) needs_fresh_status: bool,
-    /// Whether all of the input was read, and shows that every member of the monmap is in the quorum.
-    #[serde(skip)]
-    is_complete: bool,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct RestartPlan {
-    /// The monitors in restart order, with the leader last.
-    pub order: Vec<String>,
-    pub text: String,
-    /// The steps for the first monitor.
-    pub steps: Vec<NextStep>,
+    pub shows_no_fault: bool,
 }
 
 pub fn diagnose(evidence: &Evidence, options: &Options) -> Report {
@@ -135,60 +111,28 @@ fn assemble_report(matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Rep
     // Finding no fault means little unless the input accounts for every monitor.
     let has_full_quorum = cluster.shown_quorum().is_some_and(|quorum| quorum.size == Some(quorum.members.len()))
         && monitors.iter().all(|monitor| monitor.in_quorum != Some(false));
-    let mut tolerance = cluster.shown_quorum().and_then(|quorum| Tolerance::compute(cluster, quorum, matches));
-
-    // Every reassurance depends on `is_complete` or on a tolerance that allows a restart. A gap removes both.
-    let gap = gaps::find(cluster, matches);
-    let is_complete = has_full_quorum && gap.is_none();
-    let is_tolerance_withheld = gap.is_some() && tolerance.take_if(|tolerance| tolerance.allows_restart()).is_some();
-    let can_restart = is_complete && tolerance.as_ref().is_some_and(Tolerance::allows_restart);
-
-    // The summary names the gap if that changed the report. Otherwise, a note does.
-    let is_damaged_status = gap.is_some_and(|gap| gap.kind == GapKind::DamagedStatus);
-    let is_decisive = is_tolerance_withheld || is_damaged_status || (has_full_quorum && !has_faults);
-    let (decisive_gap, other_gap) = if is_decisive { (gap, None) } else { (None, gap) };
-    let needs_fresh_status = decisive_gap.is_some_and(|gap| gap.kind != GapKind::Scenario);
+    let shows_no_fault = has_full_quorum && !has_faults;
 
     let mut report = Report {
-        quorum: verdict::summarize(writer, tolerance, decisive_gap.map(|gap| gaps::describe(gap, evidence))),
+        quorum: verdict::summarize(writer, matches, shows_no_fault),
         install: options.install.method,
         monitors: monitors.into_iter().map(|monitor| observed::monitor_status(monitor, writer, &findings)).collect(),
         findings,
         next: Vec::new(),
-        restart_plan: None,
         predictions: Vec::new(),
         notes: Vec::new(),
-        checks: None,
-        leader_guess_index: None,
         events: Vec::new(),
         has_logs: false,
-        lacks_evidence: gap.is_some(),
-        needs_fresh_status,
-        is_complete,
+        shows_no_fault,
     };
 
-    let has_diagnosis = report.has_faults() || report.is_fault_outside_monitors();
-    let is_inconclusive = !is_complete && (!has_diagnosis || report.quorum.has_conflict);
-    if is_inconclusive || needs_fresh_status {
-        report.next = status_query_steps(writer, needs_fresh_status);
-    } else if !has_diagnosis {
-        report.checks = Some(summarize_checks(cluster, options.lang));
-    }
-    if can_restart && !report.has_faults() {
-        report.restart_plan = restart_plan(writer);
+    let has_diagnosis = has_faults || report.is_fault_outside_monitors();
+    let is_inconclusive = !has_full_quorum && (!has_diagnosis || report.quorum.has_conflict);
+    if is_inconclusive || evidence.damaged_status.is_some() {
+        report.next = status_query_steps(writer);
     }
 
-    let mut notes = collect_notes(cluster, evidence, is_inconclusive, options);
-    if cluster.has_quorum()
-        && let Some(gap) = other_gap
-        && gap.kind != GapKind::Scenario
-    {
-        notes.push(gaps::describe(gap, evidence));
-    }
-    if let Some(leader) = assumed_leader(cluster) {
-        report.leader_guess_index = Some(notes.len());
-        notes.push(Phrase::NoteLeaderAssumed.with("mon", name(leader)));
-    }
+    let notes = collect_notes(cluster, evidence, is_inconclusive, options);
     report.notes = notes.iter().map(|note| note.text(options.lang)).collect();
     report
 }
@@ -209,17 +153,14 @@ fn rewrite_steps(report: &mut Report, matches: &[RuleMatch<'_>], writer: &Findin
         finding.next = writer.render_finding(rule_match).next;
     }
     if !report.next.is_empty() {
-        report.next = status_query_steps(writer, report.needs_fresh_status);
-    }
-    if report.restart_plan.is_some() {
-        report.restart_plan = restart_plan(writer);
+        report.next = status_query_steps(writer);
     }
 }
 
 /// Returns the steps that collect the cluster's status, or else `mon_status` from each monitor whose output is not in
 /// the input.
-fn status_query_steps(writer: &FindingWriter<'_>, needs_fresh_status: bool) -> Vec<NextStep> {
-    if needs_fresh_status {
+fn status_query_steps(writer: &FindingWriter<'_>) -> Vec<NextStep> {
+    if writer.evidence.damaged_status.is_some() {
         return writer.render_steps(&[COLLECT_CLUSTER_STATUS], &[], &[]);
     }
 
@@ -231,30 +172,6 @@ fn status_query_steps(writer: &FindingWriter<'_>, needs_fresh_status: bool) -> V
         .map(|monitor| monitor.name)
         .collect();
     writer.render_steps(&COLLECTION_STEPS[..1], &monitors_without_status, &[])
-}
-
-fn summarize_checks(cluster: &Cluster<'_>, lang: Lang) -> String {
-    let has_health_output = cluster.observations.iter().any(Observation::is_health_output);
-    let topics = [
-        (Phrase::CheckedQuorum, true),
-        (Phrase::CheckedHealth, has_health_output),
-        (Phrase::CheckedLogs, cluster.logs_end.is_some()),
-        (Phrase::CheckedPast, cluster.monitors.iter().any(|monitor| monitor.log_end().is_some())),
-        (Phrase::CheckedStores, false),
-    ];
-
-    let mut checked = Vec::new();
-    let mut unchecked = Vec::new();
-    for (topic, is_checked) in topics {
-        if is_checked {
-            checked.push(lang.text(topic));
-        } else {
-            unchecked.push(lang.text(topic));
-        }
-    }
-
-    let comma = lang.text(Phrase::ListComma);
-    Phrase::ReportChecked.with("checked", checked.join(comma)).with("unchecked", unchecked.join(comma)).text(lang)
 }
 
 impl Report {
@@ -277,11 +194,6 @@ impl Report {
             let assumptions = log_run.assumptions().filter(|note| may_show_names || note.value("mons").is_none());
             self.notes.extend(assumptions.map(|note| note.text(lang)));
         }
-    }
-
-    /// Whether the input shows a quorum of all monitors, and no fault.
-    pub fn has_no_fault(&self) -> bool {
-        self.is_complete && !self.has_faults()
     }
 
     /// Returns a warning if a scenario that was imported from the same input may start from an outdated quorum.
@@ -311,33 +223,6 @@ impl Report {
     }
 }
 
-fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
-    const MIN_MONITORS: usize = 3;
-    let quorum = writer.cluster.shown_quorum()?;
-    if quorum.is_from_log() || quorum.members.len() < MIN_MONITORS || is_health_in_doubt(writer.cluster, quorum) {
-        return None;
-    }
-
-    let leader = quorum.leader.unwrap_or(&quorum.members[0]);
-    let peons = quorum.members.iter().map(String::as_str).filter(|member| *member != leader);
-    let order: Vec<&str> = peons.chain([leader]).collect();
-    Some(RestartPlan {
-        text: Phrase::DiagnosisOrder.with("mons", names(&order)).text(writer.options.lang),
-        steps: writer.render_steps(RESTART_PLAN, &order[..1], &[]),
-        order: order.into_iter().map(str::to_owned).collect(),
-    })
-}
-
-fn is_health_in_doubt(cluster: &Cluster<'_>, quorum: &QuorumClaim<'_>) -> bool {
-    let has_error = cluster.health_lines().any(|line| line.has_health("HEALTH_ERR"));
-    let checks = rules::failing_checks(cluster);
-    // A check such as `1 daemons have recently crashed` may be about a monitor.
-    let has_vague_check = checks.iter().any(|(_, check)| check.topic == HealthTopic::Unknown && check.code.is_none());
-    // The overall health is unknown once a check has failed during `ceph -w`.
-    let has_new_check = checks.iter().any(|(line, _)| line.updates(quorum.observation));
-    has_error || has_vague_check || has_new_check
-}
-
 fn collect_notes(
     cluster: &Cluster<'_>,
     evidence: &Evidence,
@@ -350,6 +235,14 @@ fn collect_notes(
     // Also check for placeholder names, because evidence from a shared link does not set `is_anonymized`.
     if evidence.is_anonymized || cluster.monitors.iter().any(|monitor| is_placeholder_name(monitor.name)) {
         notes.push(Phrase::NoteAnonymized.into());
+    }
+
+    if !evidence.unread_files.is_empty() {
+        let files: Vec<&str> = evidence.unread_files.iter().map(|file| evidence.files[*file].as_str()).collect();
+        notes.push(Phrase::NoteUnreadFiles.with("files", format_files(&files, options.lang)));
+    }
+    if evidence.is_from_scenario {
+        notes.push(Phrase::NoteScenario.into());
     }
 
     // The quorum summary describes the first conflict.
@@ -376,6 +269,9 @@ fn collect_notes(
     // In a package installation, monitors send only errors to the journal, so the log files are needed too.
     if is_inconclusive && evidence.has_journal && matches!(options.install.method, Method::Packages | Method::Proxmox) {
         notes.push(Phrase::NoteJournal.into());
+    }
+    if let Some(leader) = assumed_leader(cluster) {
+        notes.push(Phrase::NoteLeaderAssumed.with("mon", name(leader)));
     }
     notes
 }

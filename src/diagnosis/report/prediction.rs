@@ -8,9 +8,10 @@ use monscope_core::sim::Action;
 use monscope_core::text::{Lang, LocalizedText, Phrase};
 use serde::Serialize;
 
-use super::Report;
+use super::{QuorumSummary, Report};
 use crate::findings::Cause;
 use crate::findings::quorum::QuorumState;
+use crate::findings::risk::QuorumRisk;
 use crate::findings::wording::{name, names};
 
 /// How long a restarted daemon is down. Keep in sync with the phrases `PredictedRestart` and `DiagnosisRestart`.
@@ -116,21 +117,29 @@ impl<'a> Simulator<'a> {
     }
 }
 
-/// Predicts the recovery of a lost quorum, or the outages that the restart plan causes.
+/// Predicts the recovery of a lost quorum, or else the outages from restarting a peon and the leader.
 pub(super) fn for_report(report: &Report, scenario: &Scenario, lang: Lang) -> Vec<Prediction> {
     let Origin::Ceph { down, .. } = &scenario.origin else { return Vec::new() };
     if scenario.monitors.len() > MAX_MONITORS_FOR_ALL_PHASES {
         return Vec::new();
     }
 
-    match &report.restart_plan {
-        Some(plan) => {
-            let simulator = Simulator::new(scenario);
-            let peon_and_leader = [plan.order.first(), plan.order.last()];
-            peon_and_leader.into_iter().filter_map(|monitor| predict_restart(&simulator, monitor?, lang)).collect()
-        }
-        None => Vec::from_iter(predict_recovery(report, scenario, down, lang)),
+    if report.shows_no_fault {
+        return predict_restarts(&report.quorum, scenario, lang);
     }
+    Vec::from_iter(predict_recovery(report, scenario, down, lang))
+}
+
+fn predict_restarts(quorum: &QuorumSummary, scenario: &Scenario, lang: Lang) -> Vec<Prediction> {
+    let would_mislead = quorum.risk.as_ref().is_some_and(QuorumRisk::would_simulation_mislead);
+    if quorum.is_from_log || would_mislead {
+        return Vec::new();
+    }
+
+    let simulator = Simulator::new(scenario);
+    let leader = quorum.leader.as_ref().or(quorum.members.first());
+    let peon = quorum.members.iter().find(|member| Some(*member) != leader);
+    [peon, leader].into_iter().filter_map(|monitor| predict_restart(&simulator, monitor?, lang)).collect()
 }
 
 fn predict_restart(simulator: &Simulator<'_>, monitor_name: &str, lang: Lang) -> Option<Prediction> {

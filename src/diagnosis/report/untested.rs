@@ -23,9 +23,7 @@ impl Report {
 
     fn shows_commands(&self) -> bool {
         let has_commands = |steps: &[NextStep]| steps.iter().any(|step| !step.commands.is_empty());
-        self.findings.iter().any(|finding| has_commands(&finding.next))
-            || has_commands(&self.next)
-            || self.shown_restart_plan().is_some_and(|plan| has_commands(&plan.steps))
+        self.findings.iter().any(|finding| has_commands(&finding.next)) || has_commands(&self.next)
     }
 }
 

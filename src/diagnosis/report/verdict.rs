@@ -1,16 +1,17 @@
-//! Builds the first line of a report, which says whether the cluster has a quorum.
+//! Builds the first line of a report, which says whether the input shows a quorum.
 
 use monscope_core::mon::State;
 use monscope_core::status_import::cluster::ClusterView;
 use monscope_core::text::{LocalizedText, Phrase};
 use serde::Serialize;
 
-use crate::evidence::observation::{Observation, QuorumClaim};
+use crate::evidence::observation::{DamagedStatus, Observation, QuorumClaim};
+use crate::findings::Cause;
 use crate::findings::cluster::Cluster;
 use crate::findings::finding::FindingWriter;
-use crate::findings::gaps;
 use crate::findings::quorum::QuorumState;
-use crate::findings::tolerance::Tolerance;
+use crate::findings::risk::QuorumRisk;
+use crate::findings::rules::RuleMatch;
 use crate::findings::wording::{format_duration, join_names, name, names};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -29,7 +30,10 @@ pub struct QuorumSummary {
     #[serde(skip)]
     pub(crate) detail: Option<String>,
     #[serde(skip)]
-    pub(crate) tolerance: Option<Tolerance>,
+    pub(crate) risk: Option<QuorumRisk>,
+    /// Whether `members` come from a log, rather than from status output.
+    #[serde(skip)]
+    pub(crate) is_from_log: bool,
     #[serde(skip)]
     pub(crate) has_conflict: bool,
     /// Whether the status output may not show the current quorum, so that a simulation of it would mislead.
@@ -37,25 +41,34 @@ pub struct QuorumSummary {
     pub(crate) is_status_in_doubt: bool,
 }
 
-/// `caveat` is a last sentence, which says why the summary may be out of date.
-pub(super) fn summarize(
-    writer: &FindingWriter<'_>,
-    tolerance: Option<Tolerance>,
-    caveat: Option<LocalizedText>,
-) -> QuorumSummary {
+pub(super) fn summarize(writer: &FindingWriter<'_>, matches: &[RuleMatch<'_>], shows_no_fault: bool) -> QuorumSummary {
     let FindingWriter { cluster, evidence, options } = *writer;
     let verdict = &cluster.verdict;
     let conflict = verdict.conflicts.first();
-    let (headline, detail) = match conflict {
+    let (headline, explanation) = match conflict {
         Some(conflict) => (Phrase::SummaryConflict.into(), Some(conflict.describe(&evidence.files))),
-        None => headline_and_detail(cluster, tolerance.as_ref(), options.zone),
-    };
-    let detail = match detail {
-        Some(detail) => Some(join_sentences(detail, caveat)),
-        None => caveat,
+        None => headline_and_detail(cluster, options.zone),
     };
 
     let quorum = cluster.shown_quorum();
+    let is_from_log = quorum.is_some_and(QuorumClaim::is_from_log);
+    let risk = quorum.and_then(|quorum| QuorumRisk::find(cluster, quorum, matches));
+
+    let mut sentences = Vec::from_iter(explanation);
+    if shows_no_fault && !is_from_log {
+        sentences.push(Phrase::SummaryNewestStatus.into());
+    }
+    sentences.extend(risk.as_ref().map(QuorumRisk::describe));
+    if shows_no_fault {
+        let has_other_checks = matches.iter().any(|(rule, _)| rule.cause == Cause::OutsideMonitors);
+        let result = if has_other_checks { Phrase::SummaryNoMonitorFault } else { Phrase::SummaryNoFault };
+        sentences.extend([result.into(), Phrase::SummaryLimits.into()]);
+    }
+    if let Some(DamagedStatus { file, line }) = evidence.damaged_status {
+        sentences.push(Phrase::SummaryDamagedStatus.with("line", line).with("file", &evidence.files[file]));
+    }
+    let detail = sentences.into_iter().reduce(|first, second| join_sentences(first, Some(second)));
+
     // A health summary does not name every monitor, so an import would start from the status above it.
     let is_health_summary = quorum.is_some_and(|quorum| is_summary_below_status(quorum.observation, cluster));
 
@@ -67,10 +80,11 @@ pub(super) fn summarize(
         monitors: cluster.monmap_size(),
         headline: headline.text(options.lang),
         detail: detail.map(|detail| detail.text(options.lang)),
-        tolerance,
+        risk,
+        is_from_log,
         has_conflict: conflict.is_some(),
         is_status_in_doubt: verdict.is_status_outdated
-            || gaps::damaged_status(cluster.gaps).is_some()
+            || evidence.damaged_status.is_some()
             || verdict.rival_quorum.is_some()
             || is_health_summary,
     }
@@ -86,24 +100,16 @@ fn is_summary_below_status(output: &Observation, cluster: &Cluster<'_>) -> bool 
     })
 }
 
-fn headline_and_detail(
-    cluster: &Cluster<'_>,
-    tolerance: Option<&Tolerance>,
-    zone: i64,
-) -> (LocalizedText, Option<LocalizedText>) {
+fn headline_and_detail(cluster: &Cluster<'_>, zone: i64) -> (LocalizedText, Option<LocalizedText>) {
     match cluster.verdict.state {
-        QuorumState::Shown => describe_shown(cluster, tolerance, zone),
+        QuorumState::Shown => describe_shown(cluster, zone),
         QuorumState::Unstable => describe_unstable(cluster),
         QuorumState::Lost => describe_lost(cluster, zone),
         QuorumState::Unknown => describe_unknown(cluster, zone),
     }
 }
 
-fn describe_shown(
-    cluster: &Cluster<'_>,
-    tolerance: Option<&Tolerance>,
-    zone: i64,
-) -> (LocalizedText, Option<LocalizedText>) {
+fn describe_shown(cluster: &Cluster<'_>, zone: i64) -> (LocalizedText, Option<LocalizedText>) {
     let Some(claim) = &cluster.verdict.last_quorum else {
         return (Phrase::SummaryLoggedUnlisted.into(), describe_logged_role(cluster, zone));
     };
@@ -116,7 +122,7 @@ fn describe_shown(
     } else {
         Phrase::SummaryQuorum.with("quorum", describe_quorum(claim))
     };
-    (headline, tolerance.map(Tolerance::describe))
+    (headline, None)
 }
 
 fn describe_unstable(cluster: &Cluster<'_>) -> (LocalizedText, Option<LocalizedText>) {

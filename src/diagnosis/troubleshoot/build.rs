@@ -12,7 +12,6 @@ use super::private::PrivateData;
 use super::report::{CaseReport, ReportContext};
 use super::simulations::{self, Simulation, cluster_key};
 use super::{Case, Guide, Outcome, Variant, recording};
-use crate::evidence::gaps::GapKind;
 use crate::evidence::logs::{Run, TimeDefaults, Window, replay_scenario};
 use crate::evidence::observation::Evidence;
 use crate::evidence::warnings::file_warnings;
@@ -20,7 +19,7 @@ use crate::evidence::{Reader, Reading};
 use crate::findings::Options;
 use crate::findings::observed::has_unrelated_monitors;
 use crate::report::diagnosis_line::applicable_guides;
-use crate::report::{Report, diagnose, full_reports};
+use crate::report::{Report, full_reports};
 use crate::shell::Method;
 
 /// The maximum number of files that the summary lists by name. Above this limit, it gives only their count.
@@ -103,9 +102,8 @@ fn is_addition_useless(evidence: &Evidence, first_new_file_index: usize, problem
         return false;
     }
 
-    // Refusing the batch would leave the earlier report, so keep one that takes an all-clear away.
-    let adds_gap = evidence.gaps.iter().any(|gap| gap.source.file >= first_new_file_index);
-    if adds_gap && diagnose(evidence, &Options::default()).needs_fresh_status {
+    // Refusing the batch would leave the earlier quorum, which a later status has put in doubt.
+    if evidence.damaged_status.is_some_and(|status| status.file >= first_new_file_index) {
         return false;
     }
 
@@ -306,8 +304,7 @@ fn scenario_from_logs(log_run: &Run, lang: Lang) -> Option<Scenario> {
 /// Returns the names of the files that were read, at least in part.
 fn read_files(evidence: &Evidence, log_run: &Run) -> Vec<String> {
     let mut is_read = vec![true; evidence.files.len()];
-    for gap in evidence.gaps.iter().filter(|gap| gap.kind == GapKind::UnreadFile) {
-        let index = gap.source.file;
+    for &index in &evidence.unread_files {
         is_read[index] = log_run.files.get(index).is_some_and(|file| file.entries > 0);
     }
     for observation in &evidence.observations {

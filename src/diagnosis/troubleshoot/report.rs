@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use super::recording::time_of;
 use crate::evidence::logs::{Line, Run};
 use crate::findings::{Confidence, LearnMore, MonitorStatus, NextStep, Options, Quote, Severity};
+use crate::report::Report;
 use crate::report::events::Event;
-use crate::report::{Report, RestartPlan};
 
 /// A diagnosis report as translated text, ready for display.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -21,7 +21,8 @@ pub struct CaseReport {
     pub verdict: String,
     /// Further sentences that explain what the quorum's state means for the cluster.
     pub detail: Option<String>,
-    pub has_no_fault: bool,
+    /// Whether the input shows a quorum of all monitors, and no fault was recognized in it.
+    pub shows_no_fault: bool,
     pub findings: Vec<Entry>,
     /// Whether there are findings, and they are shown before the verdict.
     pub findings_come_first: bool,
@@ -32,7 +33,6 @@ pub struct CaseReport {
     /// The incidents that no finding explains, in order of time.
     pub events: Vec<Entry>,
     pub monitors: Vec<MonitorStatus>,
-    pub restart_plan: Option<RestartPlan>,
     pub predictions: Vec<String>,
     pub notes: Vec<String>,
     pub markdown: String,
@@ -79,25 +79,17 @@ pub(super) struct ReportContext<'a> {
 impl CaseReport {
     pub(super) fn new(report: &Report, context: &ReportContext<'_>, options: &Options) -> Self {
         let lang = options.lang;
-        let predictions = if report.is_fault_outside_monitors() {
-            Vec::new()
-        } else {
-            report.predictions.iter().map(|prediction| prediction.text.clone()).collect()
-        };
-        let details = [&report.quorum.detail, &report.checks].into_iter().flatten().cloned();
-
         let mut case_report = Self {
             verdict: report.quorum.headline.clone(),
-            detail: details.reduce(|text, sentence| text + " " + &sentence),
-            has_no_fault: report.has_no_fault(),
+            detail: report.quorum.detail.clone(),
+            shows_no_fault: report.shows_no_fault,
             findings: (0..report.findings.len())
                 .map(|index| context.build_finding_entry(report, index, lang))
                 .collect(),
             findings_come_first: report.findings_come_first() && !report.findings.is_empty(),
             next: report.next.clone(),
             monitors: report.monitors.clone(),
-            restart_plan: report.shown_restart_plan().cloned(),
-            predictions,
+            predictions: report.predictions.iter().map(|prediction| prediction.text.clone()).collect(),
             notes: report.notes.clone(),
             markdown: report.to_markdown(lang),
             ..Self::default()

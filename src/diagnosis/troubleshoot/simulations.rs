@@ -88,11 +88,8 @@ pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> V
         simulations.push(Simulation::new(SimulationKind::Monitor, replay, caveat));
     }
 
-    // A fault that is missing from the evidence, such as a broken link, would change these results.
-    if !report.lacks_evidence {
-        for loss in suggested_runs.member_losses {
-            simulations.push(Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text)));
-        }
+    for loss in suggested_runs.member_losses {
+        simulations.push(Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text)));
     }
 
     simulations.push(Simulation::of_unchanged_cluster(scenario, lang));

@@ -10,7 +10,7 @@ use web_sys::{Element, window};
 use yew::prelude::*;
 
 use super::banner::simulate;
-use super::parts::{collection_section, method_selector, render_steps};
+use super::parts::{collection_section, method_selector};
 use super::{evidence, finding};
 use crate::page::browser::host::{focus, scroll_into_view};
 use crate::page::browser::use_element;
@@ -51,7 +51,7 @@ pub(super) fn Report() -> Html {
                 if has_log { { toggle_group(&tabs, is_log_shown, &on_select_tab) } }
             </div>
             <div class={classes!("case-report", is_log_shown.then_some("behind-log"))}>
-                { report_body(page, open_case, variant, report) }
+                { report_body(page, open_case, variant, report, &root) }
                 { evidence::render_section(page, open_case) }
             </div>
             if is_log_shown {
@@ -101,7 +101,13 @@ fn scroll_to_descendant(root: &Element, selector: &str) {
     }
 }
 
-fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, report: &CaseReport) -> Html {
+fn report_body(
+    page: &PageHandle,
+    open_case: &OpenCase,
+    variant: &Variant,
+    report: &CaseReport,
+    root: &NodeRef,
+) -> Html {
     let lang = page.lang;
     let render_heading = |phrase| html! { <h3>{ lang.text(phrase) }</h3> };
     let has_findings = !report.findings.is_empty();
@@ -114,8 +120,6 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
         Phrase::CaseDetails
     } else if has_findings {
         Phrase::CaseFindings
-    } else if report.restart_plan.is_some() {
-        Phrase::ReportRestartPlan
     } else {
         Phrase::CaseNextSteps
     };
@@ -133,22 +137,18 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
                 <p class="case-detail">{ detail }</p>
                 if has_summary { { finding::render_summary(&report.findings, lang) } }
             }
+            if report.shows_no_fault { { restart_guide_link(root, lang) } }
             { render_paragraphs(&variant.warnings, "case-warning") }
-            <div class="case-row case-section">
-                { render_heading(first_heading) }
-                { method_selector(page) }
-            </div>
+            if has_findings || needs_more_evidence {
+                <div class="case-row case-section">
+                    { render_heading(first_heading) }
+                    { method_selector(page) }
+                </div>
+            }
             { finding::render_list(page, &report.findings) }
             if needs_more_evidence {
                 if has_findings { { render_heading(Phrase::CaseCollectTitle) } }
                 { collection_section(page) }
-            }
-            if let Some(plan) = &report.restart_plan {
-                if has_findings { { render_heading(Phrase::ReportRestartPlan) } }
-                <p>{ &plan.text }</p>
-                { render_steps(&plan.steps) }
-            } else if !has_findings && !needs_more_evidence {
-                <p>{ lang.text(Phrase::CaseNothingToDo) }</p>
             }
             { simulations_section(page, variant, report) }
             if let Some(elections) = &report.elections {
@@ -170,6 +170,21 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
             </div>
         </>
     }
+}
+
+/// Renders a button that opens the guide for restarts, which is the first guide of a report without faults.
+fn restart_guide_link(root: &NodeRef, lang: Lang) -> Html {
+    let root = root.clone();
+    let onclick = move |_| {
+        if let Some(root) = root.cast::<Element>()
+            && let Ok(Some(guide)) = root.query_selector(".case-guides details")
+        {
+            let _ = guide.set_attribute("open", "");
+            scroll_into_view(&guide);
+            focus(guide.first_element_child());
+        }
+    };
+    html! { <p><button type="button" class="line" {onclick}>{ lang.text(Phrase::CaseRestartGuide) }</button></p> }
 }
 
 fn render_paragraphs(texts: &[String], class: &'static str) -> Html {

@@ -72,9 +72,9 @@ impl Results {
         }
         let (outputs, truth) = output::collect(&mut case, &mut dice);
         let intact: Vec<File> = outputs.iter().map(|[name, _, text]| (name.clone(), text.clone().into())).collect();
-        let inputs = [(intact, &truth.netsplits[..]), (output::damage(outputs, &mut dice), &[])];
+        let inputs = [intact, output::damage(outputs, &mut dice)];
         let mut survival_cache = SurvivalCache::default();
-        for (input, (files, reported_links)) in INPUT_LABELS.into_iter().zip(inputs) {
+        for (input, files) in INPUT_LABELS.into_iter().zip(inputs) {
             let report = diagnose_files(&files);
             if is_verbose {
                 println!("=== {input}, collected until {:?}\n{}", case.player.now(), case.player.document().to_text());
@@ -82,7 +82,7 @@ impl Results {
                 println!("--- report\n{}", report.to_markdown(Lang::En));
             }
             self.statements.add(format!("verdict: {:?}", report.quorum.state), seed, truth.confirms_verdict(&report));
-            if let Some((kind, is_true)) = survival_cache.check_claim(&report, &truth, reported_links, &mut dice) {
+            if let Some((kind, is_true)) = survival_cache.check_claim(&report, &truth) {
                 self.statements.add(format!("claim: {kind}"), seed, is_true);
             }
             for finding in &report.findings {
@@ -121,7 +121,7 @@ impl Results {
                 self.detections.assert_at_least(&format!("{fault:?}, {input}"), 16, percent);
             }
         }
-        for (kind, count) in [("can tolerate", 100), ("cannot tolerate", 10), ("will lose quorum", 100)] {
+        for (kind, count) in [("cannot tolerate", 10), ("will lose quorum", 100)] {
             self.statements.assert_at_least(&format!("claim: {kind}"), count, 100);
         }
         self.suspicions.0.keys().for_each(|cause| self.suspicions.assert_at_least(cause, 1, 90));

@@ -161,7 +161,7 @@ fn why_reports_a_lost_quorum_with_evidence_and_next_steps() {
             "quorum": { "state": "lost", "text": TEXT, "members": [], "leader": null, "monitors": 3 },
             "install": "packages",
             "monitors": (["a", "b", "c"].map(monitor)),
-            "restart_plan": null, "next": LIST, "predictions": LIST, "notes": LIST,
+            "next": LIST, "predictions": LIST, "notes": LIST,
         }),
     );
     assert!(report["monitors"][0]["source"].is_object(), "{report}");
@@ -179,16 +179,17 @@ fn why_reports_a_lost_quorum_with_evidence_and_next_steps() {
 }
 
 #[test]
-fn why_reports_a_restart_plan_for_a_healthy_cluster() {
+fn why_describes_healthy_input_and_suggests_nothing() {
     let (status, report) = diagnose("../collected/healthy");
     assert_eq!(status, 0);
     assert_fields(
         &report,
         json!({
             "quorum": { "state": "shown", "leader": "a", "members": ["a", "b", "c"] },
-            "restart_plan": { "order": [TEXT, TEXT, "a"], "text": TEXT, "steps": LIST },
+            "findings": [], "next": [],
         }),
     );
+    assert!(report.get("restart_plan").is_none(), "{report}");
     assert_fields(&report["predictions"][0], json!({ "text": TEXT, "range_ms": [NUMBER, NUMBER] }));
 }
 

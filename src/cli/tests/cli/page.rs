@@ -48,7 +48,7 @@ fn page_report_matches_the_why_command() {
             let cli_json: Value = serde_json::from_str(&run_why("json")).expect("JSON");
             assert!(cli_json["quorum"]["text"].as_str().is_some_and(|text| text.starts_with(&report.verdict)));
             let page_json = json!(report);
-            for field in ["next", "monitors", "restart_plan", "notes"] {
+            for field in ["next", "monitors", "notes"] {
                 assert_eq!(page_json[field], cli_json[field], "{fault} {options}: {field}");
             }
             let extract_findings = |report: &Value| -> Vec<Value> {

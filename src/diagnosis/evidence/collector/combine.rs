@@ -12,7 +12,6 @@ use monscope_core::text::{Arg, Phrase};
 
 use super::{Collector, own_file_warning, unusable_input_error};
 use crate::evidence::file_names::{self, KnownNames};
-use crate::evidence::gaps::{Gap, GapKind};
 use crate::evidence::leader::logged_leader;
 use crate::evidence::logs::{LogReader, ReadProblem, Run};
 use crate::evidence::observation::{Evidence, Fact, Observation, StatusClaims};
@@ -23,7 +22,6 @@ use crate::shell::Method;
 impl Collector {
     pub(crate) fn finish(mut self) -> Reading {
         self.skip_exported_pages();
-        self.add_unread_names();
         self.detect_container_method();
 
         let mut log_run = std::mem::take(&mut self.log_reader).finish();
@@ -61,12 +59,12 @@ impl Collector {
     /// Skips the exported web pages. A page that is the only file is read like its scenario, which lacks the evidence
     /// of health checks and logs.
     fn skip_exported_pages(&mut self) {
-        let Evidence { files, observations, gaps, .. } = &mut self.evidence;
-        if files.len() > 1 {
+        let Evidence { files, observations, is_from_scenario, .. } = &mut self.evidence;
+        if files.len() + self.unread_names.len() > 1 {
             observations.retain(|observation| !self.exported_page_files.contains(&observation.source.file));
             self.problems.extend(self.exported_page_files.iter().map(|file| (*file, own_file_warning())));
         } else if !self.exported_page_files.is_empty() && !observations.is_empty() {
-            gaps.push(Gap::in_file(GapKind::Scenario, 0));
+            *is_from_scenario = true;
         }
     }
 
@@ -194,6 +192,7 @@ impl Collector {
 
         problems.extend(self.deferred_errors.drain(..).filter(|(file, _)| !handled_files.contains(file)));
         problems.sort_by_key(|(file, _)| *file);
+        self.list_unread_files(&problems);
         problems.into_iter().map(|(file, error)| (self.evidence.files[file].clone(), error)).collect()
     }
 }

@@ -11,10 +11,8 @@ use monscope_core::status_import::listing::hint::with_advice;
 use monscope_core::status_import::observation::Source;
 use monscope_core::text::{LocalizedText, Phrase};
 
-use super::gaps::FileText;
 use super::{Collector, OpenFile, own_file_warning, unusable_input_error};
 use crate::evidence::file_names::{self, FileNameHints};
-use crate::evidence::gaps::{Gap, GapKind};
 use crate::evidence::observation::{Fact, Observation};
 use crate::evidence::{detail, install, scenario_evidence};
 use crate::files::Problem;
@@ -26,7 +24,6 @@ struct FileResult {
     observations: Vec<Observation>,
     /// The error to report if the file turns out to be of no use.
     error: Option<DocError>,
-    text: FileText,
 }
 
 impl Collector {
@@ -52,10 +49,8 @@ impl Collector {
         self.rank_by_name.extend(parsed_log.ranks);
         self.watches.extend(parsed_log.watches.into_iter().map(|watch| (index, watch)));
 
-        let mut result =
-            FileResult { index, observations: parsed_log.observations, error: None, text: FileText::Unread };
+        let mut result = FileResult { index, observations: parsed_log.observations, error: None };
         self.parse_remaining_text(&mut file, &mut result);
-        self.add_gaps(&file, &result.text, problem.as_ref(), !result.observations.is_empty());
 
         if let Some(host) = parsed_log.host {
             self.guess_monitor(&host, &result.observations);
@@ -98,7 +93,6 @@ impl Collector {
             return;
         }
         if file.text_line_count == 0 || file.is_other_daemon_log {
-            result.text = FileText::Irrelevant;
             return;
         }
 
@@ -116,7 +110,7 @@ impl Collector {
 
     /// Adds the status output or the scenario in `text` to `result`.
     fn parse_document(&mut self, text: &str, is_exported_page: bool, file: &OpenFile, result: &mut FileResult) {
-        let (found_scenario, mut outputs) = document::find_or_derive_scenario(text);
+        let (found_scenario, outputs) = document::find_or_derive_scenario(text);
         let mut observations: Vec<_> = outputs.observations(result.index).into_iter().map(Observation::from).collect();
         mark_socket_replies(&mut observations, text);
         for mut observation in detail::observe_output(text, result.index) {
@@ -129,11 +123,7 @@ impl Collector {
         }
 
         self.report_ignored_outputs(&outputs, file, &observations, result);
-        if outputs.is_empty() && document::claims_to_be_scenario(text) {
-            result.text = FileText::Irrelevant;
-        } else if let Some(remainder) = outputs.remainder.take() {
-            result.text = FileText::Parsed(remainder);
-        }
+        self.track_damaged_status(&outputs, file, result.index);
 
         if file.status_text.has_dropped_lines && outputs.is_empty() {
             // Report the input as too long: lines were dropped, so the remaining text is not a complete document.
@@ -206,7 +196,7 @@ impl Collector {
         if is_exported_page {
             self.exported_page_files.push(file_index);
         } else if !observations.is_empty() {
-            self.evidence.gaps.push(Gap::in_file(GapKind::Scenario, file_index));
+            self.evidence.is_from_scenario = true;
         }
         self.scenario.get_or_insert(scenario);
         observations

@@ -2,19 +2,18 @@
 
 mod combine;
 mod file_end;
-mod gaps;
+mod unread;
 
 use std::collections::BTreeMap;
 
 use monscope_core::input::exported_page::ExportedPageFilter;
-use monscope_core::input::own_report::{self, ReportFilter};
+use monscope_core::input::own_report::ReportFilter;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::status_import::Outputs;
 use monscope_core::status_import::refusal::with_next_step;
 use monscope_core::text::{LocalizedText, Phrase};
 
-use super::gaps::LogSpans;
 use super::logs::parse::mentions::restore_at_sign;
 use super::logs::parse::origin::{is_comment, is_heading};
 use super::logs::{LogReader, TimeDefaults, Window};
@@ -32,7 +31,6 @@ use crate::files::{Problem, Sink};
 const HEAD_LINE_COUNT: u64 = 1_000;
 /// Maximum length of a log line. Longer lines are assumed to be compact JSON.
 const MAX_LOG_LINE_BYTES: usize = 8_192;
-const MAX_COMMENTS: usize = 1_000;
 
 /// Accumulates observations and errors from the decoded lines of all input files.
 #[derive(Default)]
@@ -85,15 +83,10 @@ struct OpenFile {
     is_other_daemon_log: bool,
     /// Whether the file belongs to monscope itself, or is an image. Both can quote Ceph's messages.
     is_skipped: bool,
-    /// Whether the file begins like the output of `monscope run`.
-    is_run_output: bool,
     /// Whether the last log entry continues on the following lines.
     is_in_multiline_entry: bool,
     /// The lines that are not entries of a Ceph log.
     status_text: StatusText,
-    /// The last comments, by line number. `status_text` has only their `#`.
-    comments: BTreeMap<u64, String>,
-    log_spans: LogSpans,
     report_filter: ReportFilter,
     exported_page: ExportedPageFilter,
     /// Names the first line with invalid bytes. It is reported only if the file is a scenario.
@@ -128,20 +121,9 @@ impl OpenFile {
         if has_timestamp && line.len() < MAX_LOG_LINE_BYTES {
             self.timestamped_line_count += 1;
         }
-        if is_comment(line) {
-            self.add_comment(line);
-        } else {
-            self.status_text.push(line, self.line_count, self.is_log());
-        }
-    }
-
-    /// Keeps a comment's text apart, so that it is not parsed as status output.
-    fn add_comment(&mut self, line: &[u8]) {
-        self.status_text.push(b"#", self.line_count, self.is_log());
-        self.comments.insert(self.line_count, String::from_utf8_lossy(line).into_owned());
-        if self.comments.len() > MAX_COMMENTS {
-            self.comments.pop_first();
-        }
+        // Keep only the `#` of a comment, so that its text is not parsed as status output.
+        let line = if is_comment(line) { b"#" } else { line };
+        self.status_text.push(line, self.line_count, self.is_log());
     }
 }
 
@@ -154,9 +136,6 @@ impl Sink for Collector {
         self.current_file = OpenFile {
             is_other_daemon_log: file_names::is_other_daemon_log(name),
             is_skipped: file_names::is_embed_file(name),
-            log_spans: LogSpans::new(
-                file_names::parse(name).is_some_and(|hints| hints.is_explicit_monitor && hints.is_log),
-            ),
             ..OpenFile::default()
         };
         self.evidence.files.push(name.to_owned());
@@ -177,9 +156,6 @@ impl Sink for Collector {
         file.count_line(line);
         if file.line_count == 1 && line.starts_with(b"<svg ") {
             file.is_skipped = true;
-        }
-        if file.line_count <= 2 {
-            file.is_run_output |= own_report::begins_run_output(line);
         }
         if file.is_skipped || file.exported_page.should_skip(line) {
             return;
@@ -221,7 +197,6 @@ impl Collector {
             return;
         }
 
-        file.log_spans.add_line(file.line_count, line, entry.and_then(|entry| entry.kind));
         match entry {
             Some(entry) if entry.is_ceph_format => {
                 self.has_entry_in_window |= entry.is_in_window;

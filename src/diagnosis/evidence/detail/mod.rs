@@ -13,7 +13,6 @@ use super::observation::{Fact, Message, Observation};
 pub(crate) use crash::{Crash, CrashKind};
 pub(crate) use health::{FailedCheck, HealthTopic};
 pub(crate) use slow_ops::SlowOps;
-pub(super) use step_results::MIN_CRITICAL_PERCENT;
 pub(crate) use system_error::{ErrorClass, PathKind, SystemError};
 
 const MAX_DETAIL_CHARS: usize = 120;

@@ -11,7 +11,7 @@ use crate::evidence::logs::parse::origin::monitor_in_heading;
 use crate::evidence::observation::{Fact, Message, Observation, StepResult};
 
 /// The lowest disk usage reported by `df` that is treated as critical. `mon_data_avail_crit` defaults to 5% free.
-pub(crate) const MIN_CRITICAL_PERCENT: u32 = 95;
+const MIN_CRITICAL_PERCENT: u32 = 95;
 
 pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
     let make_observation = |kind, monitors, line_number| {

@@ -22,7 +22,6 @@ pub(crate) use analysis::episodes::{ElectionAssessment, EpisodeDetail};
 pub use analysis::merge::Mon;
 pub use is_log::is_log;
 pub use model::{Certainty, Election, File, Kind, Outage, ReadProblem, Reason, State, StatePeriod, TimeBounds};
-pub(super) use parse::entry_kind::EntryKind;
 pub use parse::line_store::Line;
 pub use parse::roles::{LoggedRole, logged_roles};
 pub(super) use reader::LogReader;

@@ -7,7 +7,6 @@ use monscope_core::text::LocalizedText;
 
 use super::analysis::zones;
 use super::model::{File, ReadProblem};
-use super::parse::entry_kind::EntryKind;
 use super::parse::event::Event;
 use super::parse::event_store::EventStore;
 use super::parse::parser::{FileParser, ParsedFile};
@@ -71,8 +70,6 @@ pub(crate) struct LogLine<'a> {
     pub(crate) is_in_window: bool,
     /// Whether the line is in the format of a Ceph log, and not that of another tool.
     pub(crate) is_ceph_format: bool,
-    /// `None` if the line only mentions a time.
-    pub(crate) kind: Option<EntryKind>,
     /// The text after the timestamps, the thread and the level.
     pub(crate) message: &'a [u8],
 }

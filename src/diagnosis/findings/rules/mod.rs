@@ -28,10 +28,7 @@ use super::cluster::Cluster;
 use super::monitor::Monitor;
 use crate::evidence::logs::Kind;
 use crate::evidence::observation::{Message, Observation};
-pub(crate) use other_checks::failing_checks;
-pub(crate) use steps::{
-    COLLECT_CLUSTER_STATUS, COLLECTION_STEPS, RESTART_PLAN, Step, StepCondition, StepScope, step_for_incident,
-};
+pub(crate) use steps::{COLLECT_CLUSTER_STATUS, COLLECTION_STEPS, Step, StepCondition, StepScope, step_for_incident};
 
 /// All rule tables, in the order in which they run. An out-of-quorum monitor gets only the first matching explanation.
 const RULE_TABLES: &[&[Rule]] = &[

@@ -11,8 +11,8 @@ use super::{Context, Detection, Detector, Rule, Severity};
 use crate::evidence::detail::{Detail, FailedCheck, HealthTopic};
 use crate::evidence::logs::Kind;
 use crate::evidence::observation::{Message, Observation};
+use crate::findings::Cause;
 use crate::findings::cluster::Cluster;
-use crate::findings::{Cause, gaps};
 use crate::shell::Command::OsdsDown;
 
 const FIND_HOST_STEPS: &[Step] = &[step(Phrase::StepFindHost, &[OsdsDown]), TRIAGE];
@@ -36,7 +36,7 @@ pub(super) const NON_MONITOR_RULES: &[Rule] =
         .severity(Severity::Note)];
 
 /// Returns the health checks that are still failing, on any topic, each with its line and without repetitions.
-pub(crate) fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a FailedCheck)> {
+pub(super) fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a FailedCheck)> {
     let mut checks: Vec<(&Observation, &FailedCheck)> = Vec::new();
     for line in cluster.observations {
         let Some(Detail::Check(check)) = line.detail.as_deref() else { continue };
@@ -188,8 +188,7 @@ fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
     let lacks_details = topics.contains(&HealthTopic::Unknown)
         && checks.iter().all(|(line, check)| check.code.is_none() || line.period.is_some());
     let steps: &[Step] = if lacks_details { &[HEALTH_DETAIL] } else { &[] };
-    let title = non_monitor_title(context, &topics);
-    vec![detection.with_title(title).with("topics", format_topics(&topics)).with_steps(steps)]
+    vec![detection.with("topics", format_topics(&topics)).with_steps(steps)]
 }
 
 /// Whether `check` counts only a monitor's crash that a finding already reports.
@@ -197,24 +196,6 @@ fn is_monitor_crash(context: &Context<'_, '_>, check: &FailedCheck) -> bool {
     check.code.as_deref() == Some("RECENT_CRASH")
         && check.count == Some(1)
         && context.cites_message(Message::RecentCrash)
-}
-
-fn non_monitor_title(context: &Context<'_, '_>, topics: &[HealthTopic]) -> Phrase {
-    let cluster = context.cluster;
-    let are_monitors_healthy = cluster.has_quorum()
-        && cluster.health_lines().next().is_some()
-        && !context.has_faults()
-        && !topics.contains(&HealthTopic::Unknown);
-    if !are_monitors_healthy {
-        return Phrase::OtherChecks;
-    }
-
-    let has_gap = gaps::find(cluster, context.matches).is_some();
-    match cluster.quorum() {
-        Some(quorum) if quorum.size == Some(quorum.members.len()) && !has_gap => Phrase::OtherChecksHealthy,
-        None if !topics.contains(&HealthTopic::Authentication) => Phrase::OtherChecksOnly,
-        _ => Phrase::OtherChecks,
-    }
 }
 
 fn format_topics(topics: &[HealthTopic]) -> LocalizedText {

@@ -151,12 +151,6 @@ pub(super) const CONFIRM_QUORUM: Step =
     step(Phrase::StepConfirmQuorum, &[ClusterStatus]).only_if(StepCondition::WithQuorum);
 pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]).only_if(StepCondition::WithoutQuorum);
 
-/// The steps of a rolling restart of a healthy cluster.
-pub(crate) const RESTART_PLAN: &[Step] = &[
-    step(Phrase::StepPlanCheck, &[HealthDetail, MonDump, OkToStop]).with_scope(StepScope::LastMonitor),
-    step(Phrase::StepPlanRestart, &[Restart]).with_scope(StepScope::LastMonitor),
-];
-
 /// The steps that collect the input for a diagnosis.
 pub(crate) const COLLECTION_STEPS: &[Step] =
     &[step(Phrase::StepCollectStatus, &[MonStatus]), step(Phrase::StepCollectLog, &[ReadLog]), COLLECT_CLUSTER_STATUS];

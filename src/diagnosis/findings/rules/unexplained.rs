@@ -1,4 +1,4 @@
-//! Finds the signs of trouble that no rule explains. They rule out an all-clear and a restart plan.
+//! Finds the signs of trouble that no rule explains.
 
 use monscope_core::status_import::cluster::ClusterView;
 

@@ -32,7 +32,6 @@ impl Diagnosis {
 
         let location_notes =
             shared_location_warnings(scenario, &quorum_summary.members).into_iter().map(|note| note.text(lang));
-        let restart_notes = report.restart_plan.iter().map(|plan| plan.text.clone());
 
         Some(Self {
             quorum: quorum_summary.state == QuorumState::Shown,
@@ -42,7 +41,7 @@ impl Diagnosis {
             says: verdict.chain(other_findings).collect(),
             cures: fixes,
             losses: member_losses,
-            notes: location_notes.chain(restart_notes).chain(report.notes.clone()).collect(),
+            notes: location_notes.chain(report.notes.clone()).collect(),
             checks: build_checks(reports_by_method, report.install),
             clinic: applicable_guides(report).iter().map(|guide| lang.text(*guide)).collect(),
             leader,
@@ -71,8 +70,7 @@ fn build_checks(reports_by_method: [&Report; 3], method: Method) -> Vec<Check> {
 /// Returns all steps that a report suggests. Those that change the cluster come last.
 fn list_steps(report: &Report) -> Vec<NextStep> {
     let finding_steps = report.findings.iter().flat_map(|finding| &finding.next);
-    let restart_steps = report.restart_plan.iter().flat_map(|plan| &plan.steps);
-    let mut steps: Vec<NextStep> = finding_steps.chain(&report.next).chain(restart_steps).cloned().collect();
+    let mut steps: Vec<NextStep> = finding_steps.chain(&report.next).cloned().collect();
     steps.sort_by_key(|step| step.changes_cluster);
     steps
 }

@@ -64,7 +64,7 @@ pub(crate) fn applicable_guides(report: &Report) -> [Phrase; 3] {
 
     match report.quorum.state {
         QuorumState::Shown if has_skew => [Phrase::ClinicClockSkew, Phrase::ClinicOutside, Phrase::ClinicAgain],
-        QuorumState::Shown if report.restart_plan.is_some() => {
+        QuorumState::Shown if report.shows_no_fault => {
             [Phrase::ClinicRestart, Phrase::ClinicComesAndGoes, Phrase::ClinicAgain]
         }
         QuorumState::Shown => [Phrase::ClinicOutside, Phrase::ClinicComesAndGoes, Phrase::ClinicAgain],

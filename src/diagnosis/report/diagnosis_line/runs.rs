@@ -7,7 +7,7 @@ use monscope_core::text::{Lang, Phrase};
 use serde::Serialize;
 
 use super::outside::{self, Outside};
-use crate::findings::tolerance::Tolerance;
+use crate::findings::risk::QuorumRisk;
 use crate::findings::wording::names;
 use crate::findings::{Cause, QuorumState, Severity};
 use crate::report::{Report, Simulator, kill_actions, restart_actions, start_actions};
@@ -155,8 +155,8 @@ fn simulate_losses(
     lang: Lang,
 ) -> Vec<Loss> {
     let members = &report.quorum.members;
-    let tolerance = report.quorum.tolerance.as_ref();
-    if tolerance.is_some_and(Tolerance::would_simulation_mislead) {
+    let risk = report.quorum.risk.as_ref();
+    if risk.is_some_and(QuorumRisk::would_simulation_mislead) {
         return Vec::new();
     }
 
@@ -165,7 +165,7 @@ fn simulate_losses(
     let omitted_count = mons_to_stop.len().saturating_sub(MAX_SIMULATED_LOSSES);
     let losses = mons_to_stop[omitted_count..].iter().map(|&monitor| {
         let is_only_leader =
-            matches!(tolerance, Some(Tolerance::OneLeader(only_leader)) if only_leader == simulator.name(monitor));
+            matches!(risk, Some(QuorumRisk::OneLeader(only_leader)) if only_leader == simulator.name(monitor));
         let breaks_quorum = members.len() <= majority || is_only_leader;
         simulate_loss(simulator, monitor, breaks_quorum, lang)
     });

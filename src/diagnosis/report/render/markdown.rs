@@ -39,21 +39,21 @@ fn render(report: &Report, lang: Lang) -> String {
         blocks.push(bullet_list(items.into_iter()));
     }
 
-    if let Some(plan) = report.shown_restart_plan() {
-        blocks.push(heading(lang.text(Phrase::ReportRestartPlan)));
-        blocks.push(escape_prose(&plan.text));
-        blocks.extend(step_blocks(&plan.steps));
+    if !report.predictions.is_empty() {
+        blocks.push(heading(lang.text(Phrase::CaseSimulations)));
         blocks.extend(report.predictions.iter().map(|prediction| escape_prose(&prediction.text)));
     }
 
-    blocks.extend(report.shown_notes().map(|note| format!("> {}", escape_prose(note))));
+    blocks.extend(report.notes.iter().map(|note| format!("> {}", escape_prose(note))));
     blocks.join("\n\n") + "\n"
 }
 
 /// Returns the quorum verdict and the titles of the findings.
 fn summary_blocks(report: &Report, lang: Lang) -> Vec<String> {
     let mut blocks = vec![format!("**{}**", escape_prose(&report.quorum.text))];
-    blocks.extend(report.checks.as_deref().map(escape_prose));
+    if report.shows_no_fault {
+        blocks.push(format!("[{}]({})", lang.text(Phrase::ClinicRestart), lang.text(Phrase::ReportRestartGuide)));
+    }
 
     let titles = match &report.findings[..] {
         [] => return blocks,

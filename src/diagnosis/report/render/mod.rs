@@ -6,8 +6,8 @@ pub mod text;
 
 use monscope_core::text::{Lang, Phrase};
 
+use super::Report;
 use super::events::EventList;
-use super::{Report, RestartPlan};
 use crate::findings::{Finding, MonitorStatus, QuorumState, Quote};
 
 impl Report {
@@ -15,11 +15,6 @@ impl Report {
     pub(crate) fn findings_come_first(&self) -> bool {
         (self.quorum.state == QuorumState::Unknown && !self.findings.is_empty())
             || (self.is_fault_outside_monitors() && self.quorum.members.is_empty())
-    }
-
-    /// Returns the restart plan, unless the problem is outside the monitors, where a restart would not help.
-    pub(crate) fn shown_restart_plan(&self) -> Option<&RestartPlan> {
-        if self.is_fault_outside_monitors() { None } else { self.restart_plan.as_ref() }
     }
 
     fn shown_monitors(&self) -> &[MonitorStatus] {
@@ -31,12 +26,6 @@ impl Report {
         let list = self.event_list(lang)?;
         let election_summary = &self.events[0];
         if election_summary.episode.count == 0 && list.events.is_empty() { None } else { Some(list) }
-    }
-
-    /// Returns the notes to show. The note that names the assumed leader is omitted unless a restart plan is shown.
-    fn shown_notes(&self) -> impl Iterator<Item = &String> {
-        let hidden_index = if self.shown_restart_plan().is_some() { None } else { self.leader_guess_index };
-        self.notes.iter().enumerate().filter(move |(index, _)| Some(*index) != hidden_index).map(|(_, note)| note)
     }
 }
 

@@ -36,11 +36,11 @@ impl Report {
     pub fn text_lines(&self, lang: Lang) -> Vec<ReportLine> {
         let mut sections = verdict_and_finding_sections(self, lang);
         sections.extend([
-            with_label(lang.text(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &self.next)),
+            with_label(lang.text(Phrase::ReportNext), step_lines(&self.next)),
             with_heading(lang.text(Phrase::ReportMonitors), monitor_lines(self)),
             with_heading(lang.text(Phrase::CaseEvents), event_lines(self, lang)),
-            with_heading(lang.text(Phrase::ReportRestartPlan), restart_plan_lines(self)),
-            self.shown_notes().map(|note| note_line(note, lang)).collect(),
+            with_heading(lang.text(Phrase::CaseSimulations), prediction_lines(self)),
+            self.notes.iter().map(|note| note_line(note, lang)).collect(),
         ]);
 
         sections.retain(|section| !section.is_empty());
@@ -50,8 +50,9 @@ impl Report {
 
 fn verdict_and_finding_sections(report: &Report, lang: Lang) -> Vec<Vec<ReportLine>> {
     let mut verdict_lines = vec![report_line(0, LineRole::Heading, &report.quorum.text)];
-    if let Some(checks) = &report.checks {
-        verdict_lines.push(report_line(0, LineRole::Prose, checks));
+    if report.shows_no_fault {
+        let link = report_line(DETAIL_MARGIN, LineRole::Command, lang.text(Phrase::ReportRestartGuide));
+        verdict_lines.extend(with_label(lang.text(Phrase::ReportSeeAlso), [link]));
     }
 
     let titles: Vec<_> = report.findings.iter().map(|finding| title_line(finding, lang)).collect();
@@ -91,7 +92,7 @@ fn detail_lines(finding: &Finding, lang: Lang) -> Vec<ReportLine> {
     for (label, text) in labeled_facts(finding, lang) {
         lines.push(labeled_line(label, DETAIL_MARGIN, text));
     }
-    lines.extend(with_label(lang.text(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &finding.next)));
+    lines.extend(with_label(lang.text(Phrase::ReportNext), step_lines(&finding.next)));
     if let Some(learn_more) = &finding.learn_more {
         lines.push(labeled_line(lang.text(Phrase::ReportSeeAlso), DETAIL_MARGIN, learn_more.text(lang)));
     }
@@ -118,19 +119,17 @@ fn event_lines(report: &Report, lang: Lang) -> Vec<ReportLine> {
     lines
 }
 
-fn restart_plan_lines(report: &Report) -> Vec<ReportLine> {
-    let Some(plan) = report.shown_restart_plan() else { return Vec::new() };
-    let mut lines = vec![report_line(INDENT, LineRole::Prose, &plan.text)];
-    lines.extend(step_lines(INDENT, &plan.steps));
-    lines.extend(report.predictions.iter().map(|prediction| report_line(INDENT, LineRole::Prose, &prediction.text)));
-    lines
+fn prediction_lines(report: &Report) -> Vec<ReportLine> {
+    report.predictions.iter().map(|prediction| report_line(INDENT, LineRole::Prose, &prediction.text)).collect()
 }
 
-fn step_lines(margin: usize, steps: &[NextStep]) -> Vec<ReportLine> {
+fn step_lines(steps: &[NextStep]) -> Vec<ReportLine> {
     let mut lines = Vec::new();
     for step in steps {
-        lines.push(report_line(margin, LineRole::Prose, &step.text));
-        lines.extend(step.commands.iter().map(|command| report_line(margin + INDENT, LineRole::Command, command)));
+        lines.push(report_line(DETAIL_MARGIN, LineRole::Prose, &step.text));
+        lines.extend(
+            step.commands.iter().map(|command| report_line(DETAIL_MARGIN + INDENT, LineRole::Command, command)),
+        );
     }
     lines
 }

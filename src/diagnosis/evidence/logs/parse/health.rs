@@ -190,7 +190,8 @@ pub(super) fn parse_health_status(hit: &KeywordMatch<'_>, message: Message) -> O
 
     // Accept the status only at the start of a line, or as the value of a `health` or `status` field.
     let label = hit.before.trim_matches(|c: char| c.is_whitespace() || "\"':`".contains(c));
-    if !["", "health", "status"].contains(&label) || !["OK", "WARN", "ERR"].contains(&status.as_str()) {
+    let is_status_field = ["", "health", "status"].contains(&label) || label.ends_with("<status>");
+    if !is_status_field || !["OK", "WARN", "ERR"].contains(&status.as_str()) {
         return None;
     }
 

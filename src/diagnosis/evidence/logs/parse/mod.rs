@@ -10,7 +10,6 @@
 
 mod blocks;
 pub(crate) mod commands;
-pub(super) mod entry_kind;
 pub(crate) mod event;
 pub(crate) mod event_store;
 pub(super) mod header;

@@ -238,7 +238,7 @@ pub(super) fn from_heading(text: &str) -> Option<Origin<'_>> {
 }
 
 /// Returns the unit in a title of `systemctl status`, such as `● ceph-mon@a.service - Ceph cluster monitor daemon`.
-pub(crate) fn unit_in_title(text: &str) -> Option<&str> {
+fn unit_in_title(text: &str) -> Option<&str> {
     let title = text.strip_prefix("x ").unwrap_or(text).trim_start_matches(['●', '○', '×', '*', ' ']);
     let (unit, description) = title.split_once(' ').unwrap_or((title, "-"));
     let is_unit = [".service", ".target", ".mount"].iter().any(|suffix| unit.ends_with(suffix));
@@ -269,7 +269,7 @@ fn program_name(command: &str) -> &str {
 }
 
 /// Returns the command in a line of a shell session, or `None` if the line is not a command.
-pub(crate) fn parse_command(text: &str) -> Option<&str> {
+fn parse_command(text: &str) -> Option<&str> {
     const COMMANDS_WITHOUT_PROMPT: [&str; 8] =
         ["sudo ", "ceph daemon ", "ceph tell ", "ceph -s", "systemctl ", "kubectl ", "journalctl ", "docker logs "];
     strip_prompt(text).or_else(|| starts_with_any(text, &COMMANDS_WITHOUT_PROMPT).then_some(text))

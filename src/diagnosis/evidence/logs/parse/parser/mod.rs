@@ -8,7 +8,6 @@ use std::mem;
 use monscope_core::input::instant::{Instant, SECOND};
 
 use super::blocks::BlockTracker;
-use super::entry_kind::{EntryKind, is_cluster_log_entry};
 use super::event::Provenance;
 use super::event_store::EventStore;
 use super::header::{self, Component, Entry, MessageBody};
@@ -125,9 +124,7 @@ impl FileParser {
         // Command output that only mentions a time, such as `systemctl status`, is processed without that time.
         if !is_ceph_format && !has_multiple_records && !entry.starts_with_timestamp() {
             self.parse_untimed_line(tag, line, store);
-            // A container's log has the channel before the time of a cluster log entry.
-            let kind = is_cluster_log_entry(&String::from_utf8_lossy(entry.message)).then(|| EntryKind::of(entry));
-            return Some(LogLine { is_in_window: true, is_ceph_format, kind, message: entry.message });
+            return Some(LogLine { is_in_window: true, is_ceph_format, message: entry.message });
         }
 
         let time = self.read_time(entry, store);
@@ -142,12 +139,7 @@ impl FileParser {
                 self.process_record(self.line_count, line, Some((entry, time)), store);
             }
         }
-        Some(LogLine {
-            is_in_window: store.is_in_window(time),
-            is_ceph_format,
-            kind: Some(EntryKind::of(entry)),
-            message: entry.message,
-        })
+        Some(LogLine { is_in_window: store.is_in_window(time), is_ceph_format, message: entry.message })
     }
 
     fn may_be_wrapped(&self, line: &[u8], entry: &Entry<'_>) -> bool {

@@ -1,5 +1,5 @@
-//! Computes how many monitors a quorum can lose. A new quorum needs a majority, and a leader that can reach that
-//! majority.
+//! Finds the single failures that the quorum in the input would not survive. A new quorum needs a majority, and a leader
+//! that can reach that majority.
 
 use monscope_core::text::{LocalizedText, Phrase};
 
@@ -9,16 +9,13 @@ use super::rules::RuleMatch;
 use super::wording::{join_names, name, names};
 use crate::evidence::observation::{Fact, QuorumClaim};
 
-/// How many monitor failures the current quorum can survive.
+/// A reason why the loss of one monitor would end the quorum, or may.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Tolerance {
-    /// The quorum survives the loss of any monitors, up to this number. This assumes that the peons can reach each
-    /// other, which status output does not show.
-    AnyMembers(usize),
+pub(crate) enum QuorumRisk {
+    /// The quorum is a bare majority, and all other monitors are known to be stopped.
+    NoSpare,
     /// The quorum is a bare majority, but a monitor outside it may be able to replace a member.
     NoSpareInQuorum,
-    /// The quorum has this many members more than a majority needs, but the input does not show which of them may lead.
-    SpareMembers(usize),
     /// The leader does not have the lowest rank in the quorum, and the input does not show why.
     UnknownElectionRules,
     /// Only this member may lead.
@@ -27,25 +24,23 @@ pub(crate) enum Tolerance {
     OneLeaderInQuorum(String),
     /// Because `link` is broken, losing any one of the `critical` monitors leaves no leader that can reach a majority.
     Critical { critical: Vec<String>, link: [String; 2] },
-    /// The tolerance is uncertain because a link is broken: an election may not choose a leader that can reach a
-    /// majority.
+    /// A link is broken, so an election may not choose a leader that can reach a majority.
     UncertainWithBrokenLink,
 }
 
-impl Tolerance {
-    /// Computes a quorum's tolerance. Returns `None` if its members or the monmap's size are in doubt, if a member
-    /// appears to have failed already, or if unexplained trouble may lower it.
-    pub(crate) fn compute(cluster: &Cluster<'_>, quorum: &QuorumClaim<'_>, matches: &[RuleMatch<'_>]) -> Option<Self> {
+impl QuorumRisk {
+    /// Returns the risk that the input shows, if any. Returns `None` also if the quorum's members or the monmap's size
+    /// are in doubt, or if a member appears to have failed already.
+    pub(crate) fn find(cluster: &Cluster<'_>, quorum: &QuorumClaim<'_>, matches: &[RuleMatch<'_>]) -> Option<Self> {
         let size = quorum.size?;
         if cluster.verdict.rival_quorum.is_some() || has_failed_member(quorum, matches) {
             return None;
         }
 
         let majority = size / 2 + 1;
-        let spare_count = quorum.members.len().saturating_sub(majority);
         let quorum_may_grow = may_grow(cluster, quorum, size);
-        if spare_count == 0 {
-            return Some(if quorum_may_grow { Self::NoSpareInQuorum } else { Self::AnyMembers(0) });
+        if quorum.members.len() <= majority {
+            return Some(if quorum_may_grow { Self::NoSpareInQuorum } else { Self::NoSpare });
         }
 
         let eligible_leaders = cluster.eligible_leaders(quorum);
@@ -60,35 +55,18 @@ impl Tolerance {
                 return Some(Self::UncertainWithBrokenLink);
             }
             let network = QuorumNetwork { members: quorum.members, eligible_leaders, broken_links, majority };
-            return Some(network.tolerance());
-        }
-
-        let has_unexplained_trouble =
-            matches.iter().any(|(rule, _)| matches!(rule.cause, Cause::Unrecognized | Cause::RepeatedElections));
-        if has_unexplained_trouble {
-            return None;
-        }
-
-        let are_eligible_leaders_known = cluster.disallowed_leaders().is_some();
-        if are_eligible_leaders_known {
-            let spare_leader_count = eligible_leaders.len().saturating_sub(1);
-            return Some(Self::AnyMembers(spare_count.min(spare_leader_count)));
+            return Some(network.risk());
         }
 
         // The members are in rank order. If the first is not the leader, some of them may not be allowed to lead.
         let is_leader_unexpected = quorum.leader.is_some_and(|leader| leader != quorum.members[0]);
-        if is_leader_unexpected {
+        if is_leader_unexpected && cluster.disallowed_leaders().is_none() {
             return Some(Self::UnknownElectionRules);
         }
-        Some(Self::SpareMembers(spare_count))
+        None
     }
 
-    /// Whether any one monitor can be stopped safely, as far as the input shows.
-    pub(crate) const fn allows_restart(&self) -> bool {
-        matches!(self, Self::AnyMembers(1..) | Self::SpareMembers(_))
-    }
-
-    /// Whether simulating this cluster could give a wrong tolerance. The simulation omits broken links, and may have to
+    /// Whether simulating this cluster could hide the risk. The simulation omits broken links, and may have to
     /// guess the election strategy.
     pub(crate) const fn would_simulation_mislead(&self) -> bool {
         matches!(self, Self::Critical { .. } | Self::UncertainWithBrokenLink | Self::UnknownElectionRules)
@@ -96,13 +74,9 @@ impl Tolerance {
 
     pub(crate) fn describe(&self) -> LocalizedText {
         match self {
-            Self::AnyMembers(0) => Phrase::DiagnosisNoSpare.into(),
+            Self::NoSpare => Phrase::DiagnosisNoSpare.into(),
             Self::NoSpareInQuorum => Phrase::ToleranceNoSpareInQuorum.into(),
-            Self::AnyMembers(1) => Phrase::DiagnosisSpareOne.into(),
-            Self::AnyMembers(spare_count) => Phrase::DiagnosisSpare.with("spare", *spare_count as u64),
             Self::UnknownElectionRules => Phrase::ToleranceUnknownRules.into(),
-            Self::SpareMembers(1) => Phrase::ToleranceCountedOne.into(),
-            Self::SpareMembers(spare_count) => Phrase::ToleranceCounted.with("spare", *spare_count as u64),
             Self::OneLeader(leader) => Phrase::ToleranceOneLeader.with("mon", name(leader)),
             Self::OneLeaderInQuorum(leader) => Phrase::ToleranceOneLeaderInQuorum.with("mon", name(leader)),
             Self::Critical { critical, link } => {
@@ -122,7 +96,7 @@ struct QuorumNetwork<'a> {
 }
 
 impl QuorumNetwork<'_> {
-    fn tolerance(&self) -> Tolerance {
+    fn risk(&self) -> QuorumRisk {
         let critical: Vec<String> =
             self.members.iter().filter(|member| !self.survives_loss_of(member)).cloned().collect();
 
@@ -130,9 +104,9 @@ impl QuorumNetwork<'_> {
         if let Some(lost_member) = critical.first()
             && let Some(link) = self.broken_links.iter().find(|ends| !ends.contains(&lost_member.as_str()))
         {
-            return Tolerance::Critical { link: link.map(str::to_owned), critical };
+            return QuorumRisk::Critical { link: link.map(str::to_owned), critical };
         }
-        Tolerance::UncertainWithBrokenLink
+        QuorumRisk::UncertainWithBrokenLink
     }
 
     /// Whether another eligible leader can reach a majority, counting itself, without `lost_member`.
