@@ -70,7 +70,6 @@ fn an_unrecognized_problem_is_a_finding() {
         "[WRN] CEPHADM_FAILED_DAEMON: 1 failed cephadm daemon(s)\n    daemon mon.dock2 on dock2 is in unknown state",
         &format!("{CLUSTER_LOG_PREFIX} [WRN] mon.dock2 has a new problem"),
         &format!("{CLUSTER_LOG_PREFIX} [WRN] Health check failed: mon dock2 has a new problem (NEW_CHECK)"),
-        &format!("{LOG_PREFIX}  1 mon.dock2@1(peon).paxos(paxos active c 1..3) lease_timeout -- calling new election"),
         &load_text("cases/operator-waits-for-two-monitors.txt"),
         &(10..14).map(election).collect::<String>(),
         &[4, 2, 1].map(|age| format!("mon: 3 daemons, quorum dock1,dock2,dock3 (age {age}s)\n")).concat(),

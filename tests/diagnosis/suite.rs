@@ -18,6 +18,7 @@ mod laws;
 mod links;
 mod marks;
 mod masking;
+mod members;
 mod mixed;
 mod model;
 mod oracle;

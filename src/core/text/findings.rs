@@ -92,6 +92,11 @@ phrases! {
         returned an error.",
     Disagreement = "{mons} is listed in the quorum, but may have just stopped",
     DisagreementRestarted = "{mons} is listed in the quorum, but may have restarted since",
+    LogEndsInState = "the log of {mons} ends while the monitor is {state}",
+    LogEndsInRepeatedRounds = "the log of {mons} ends in repeated election rounds",
+    LogEndsInLongElection = "the log of {mons} ends in a long election",
+    LogEndsOutOfQuorumLikely = "The monitor's last logged state is {state}, and no later line shows it in a quorum. \
+        The quorum in this report may be older than that state.",
     RivalQuorum = "the input also shows a different quorum ({members}), which may be the newer one",
     RivalSize = "the input also shows this quorum with {size} monitors in the monmap, which may be the newer state",
     Absent = "{mons} is out of quorum: it may be down, hung or unreachable",

@@ -45,7 +45,7 @@ phrases! {
         {when}.",
     LogsOtherCluster = "{mons} received probes with a different fsid {when}. Monitors with different fsids cannot \
         form a quorum together.",
-    LogsOutside = "{mons} was running but out of quorum {when}: it was still probing for the other monitors.",
+    LogsOutside = "{mons} was running but out of quorum {when}.",
     LogsOutOfMemory = "The kernel killed {mons} {when} because its host ran out of memory.",
     LogsLateLease = "Leases from {mons} arrived {when} but had already expired. Either the leader was slow, or there \
         was clock skew between the leader and a peon.",

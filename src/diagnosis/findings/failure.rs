@@ -32,6 +32,8 @@ pub(crate) enum FailureKind {
     UnloggedRestart,
     /// The log ends with a long time out of quorum.
     Stuck,
+    /// The log ends out of quorum, but does not show that this has lasted long.
+    FinalAbsence,
     /// A process list shows the monitor neither as healthy nor as stopped.
     NotReady,
     /// Any other sign that the monitor is out of quorum or unreachable.
@@ -77,7 +79,8 @@ pub(super) fn find<'a>(
     let claims = observations.iter().filter_map(Observation::quorum_claim).collect();
     let log = monitor.without_status();
     let stuck_evidence = log.stuck_state().map(|(evidence, _)| evidence);
-    let history = History { monitor, log, stuck_evidence, claims, observations, logs_end };
+    let final_absence = log.final_absence(observations).map(|(evidence, _)| evidence);
+    let history = History { monitor, log, stuck_evidence, final_absence, claims, observations, logs_end };
 
     let to_failure = |evidence| Some(Failure { kind: history.unresolved_kind(evidence)?, evidence });
     monitor.observations.iter().copied().filter_map(to_failure).collect()
@@ -95,6 +98,7 @@ struct History<'a, 'b> {
     /// The monitor without its status output, which the methods of `Monitor` assume to be newer than any log.
     log: Monitor<'a>,
     stuck_evidence: Option<&'a Observation>,
+    final_absence: Option<&'a Observation>,
     claims: Vec<QuorumClaim<'a>>,
     observations: &'a [Observation],
     logs_end: Option<Instant>,
@@ -103,8 +107,14 @@ struct History<'a, 'b> {
 impl History<'_, '_> {
     /// Returns the kind of failure that `line` shows, unless the failure has ended.
     fn unresolved_kind(&self, line: &Observation) -> Option<FailureKind> {
-        let is_stuck = self.stuck_evidence.is_some_and(|evidence| std::ptr::eq(evidence, line));
-        let kind = if is_stuck { FailureKind::Stuck } else { FailureKind::of(line)? };
+        let is_line = |evidence: &Observation| std::ptr::eq(evidence, line);
+        let kind = if self.stuck_evidence.is_some_and(is_line) {
+            FailureKind::Stuck
+        } else if self.final_absence.is_some_and(is_line) {
+            FailureKind::FinalAbsence
+        } else {
+            FailureKind::of(line)?
+        };
         if self.has_later_status(line) {
             return None;
         }

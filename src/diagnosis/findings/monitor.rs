@@ -7,7 +7,8 @@ use monscope_core::status_import::observation::Answer;
 
 use super::failure::Failure;
 use crate::evidence::detail::Detail;
-use crate::evidence::observation::{Fact, Message, Observation};
+use crate::evidence::logs::Kind;
+use crate::evidence::observation::{Election, Fact, Message, Observation};
 
 const SECOND_US: i64 = 1_000_000;
 /// How long a monitor must be probing or electing to be considered stuck. A healthy monitor needs a few seconds at
@@ -189,6 +190,44 @@ impl<'a> Monitor<'a> {
         let warnings = self.messages(&[Message::SlowOps]);
         let has_slow_ops = warnings.iter().any(|warning| warning.at().is_some_and(|at| at >= period.first));
         has_slow_ops.then_some((observation, state))
+    }
+
+    /// Returns the out-of-quorum state in which the log ends, unless it may be an ordinary election. A monitor can become
+    /// a peon without logging the change, so a single round shows nothing.
+    pub(crate) fn final_absence(&self, all_observations: &[Observation]) -> Option<(&'a Observation, State)> {
+        let (line, state) = self.logged_state()?;
+        let has_joined = self.last_joined_election.is_some_and(|election| !line.is_after(election));
+        if state.in_quorum() || has_joined {
+            return None;
+        }
+        if state != State::Electing {
+            return Some((line, state));
+        }
+
+        // An electing monitor logs a round every 5 s.
+        let has_gone_quiet =
+            line.at().zip(self.log_end()).is_some_and(|(at, end)| end.since(at) > MIN_STUCK_DURATION_US);
+        let is_unusual =
+            line.has_detail(&Detail::RepeatedRound) || self.long_election(line, all_observations).is_some();
+        (is_unusual && !has_gone_quiet).then_some((line, state))
+    }
+
+    /// Returns the evidence that the election which `line` is part of has lasted for more than a moment.
+    pub(crate) fn long_election<'b>(
+        &self,
+        line: &'b Observation,
+        all_observations: &'b [Observation],
+    ) -> Option<&'b Observation> {
+        let start = line.period?.first;
+        let is_long = |other: &Observation| other.period.is_some_and(|period| period.duration_us() >= SECOND_US);
+        let shows_duration = |other: &&Observation| match other.fact {
+            Fact::Election(Election { leader: None, .. }) => is_long(other),
+            Fact::Incident(Kind::Outside) => other.is_about(self.name),
+            _ => false,
+        };
+
+        let mut candidates = all_observations.iter().filter(shows_duration);
+        candidates.find(|other| other.at() >= Some(start)).or(is_long(line).then_some(line))
     }
 
     /// Returns the occurrences of these messages that newer evidence has not superseded.

@@ -126,9 +126,10 @@ impl QuorumNetwork<'_> {
 }
 
 fn has_failed_member(quorum: &QuorumClaim<'_>, matches: &[RuleMatch<'_>]) -> bool {
+    const FAILURES: [Cause; 4] = [Cause::Disagreement, Cause::Hung, Cause::LogEndsOutOfQuorum, Cause::NotReady];
     matches
         .iter()
-        .filter(|(rule, _)| matches!(rule.cause, Cause::Disagreement | Cause::Hung | Cause::NotReady))
+        .filter(|(rule, _)| FAILURES.contains(&rule.cause))
         .flat_map(|(_, detection)| &detection.monitors)
         .any(|name| quorum.contains(name))
 }

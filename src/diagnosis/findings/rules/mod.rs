@@ -10,6 +10,7 @@ mod health;
 mod history;
 mod identity;
 mod leaders;
+mod members;
 mod membership;
 mod network;
 mod other_checks;
@@ -42,6 +43,7 @@ const RULE_TABLES: &[&[Rule]] = &[
     network::RULES,
     other_checks::FAILED_HOST_RULES,
     process::FALLBACK_RULES,
+    members::RULES,
     clients::RULES,
     delays::RULES,
     crashes::PAST_FAULT_RULES,

@@ -7,8 +7,8 @@ use monscope_core::text::Phrase;
 use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
 use super::steps::{
-    CHECK_LOAD, CHECK_SERVICE, DESCRIBE_POD, OK_TO_STOP, QUERY_PEERS, QUERY_STATUS, READ_JOURNAL, READ_LOG,
-    START_IF_DOWN, START_MONITOR, Step, StepScope, TEST_PORTS, TRIAGE, step,
+    CHECK_LOAD, CHECK_SERVICE, DESCRIBE_POD, GET_CURRENT_STATUS, OK_TO_STOP, QUERY_PEERS, QUERY_STATUS, READ_JOURNAL,
+    READ_LOG, START_IF_DOWN, START_MONITOR, StepScope, TEST_PORTS, TRIAGE, step,
 };
 use super::{Context, Detection, Detector, Rule};
 use crate::evidence::detail::Detail;
@@ -23,8 +23,6 @@ use crate::shell::Command::{ClusterStatus, ProcessState, Restart, ServiceStatus,
 
 /// The time after which probing is no longer a routine part of a start or a failover.
 const MIN_PROBING_US: i64 = 1_000_000;
-
-const GET_CURRENT_STATUS: Step = step(Phrase::StepCurrentQuorum, &[ClusterStatus]);
 
 pub(super) const DOWN_RULES: &[Rule] = &[
     Rule::new(

@@ -149,6 +149,7 @@ pub(super) const OK_TO_STOP: Step = step(Phrase::StepOkToStop, &[OkToStop]).with
 pub(super) const REBUILD: Step = step(Phrase::StepRebuild, &[Rebuild]).only_if(StepCondition::WithQuorum);
 pub(super) const CONFIRM_QUORUM: Step =
     step(Phrase::StepConfirmQuorum, &[ClusterStatus]).only_if(StepCondition::WithQuorum);
+pub(super) const GET_CURRENT_STATUS: Step = step(Phrase::StepCurrentQuorum, &[ClusterStatus]);
 pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]).only_if(StepCondition::WithoutQuorum);
 
 /// The steps that collect the input for a diagnosis.

@@ -31,7 +31,7 @@ impl MarkLifetime {
         match finding.kind {
             EarlierCrash | EarlierOutOfMemory | Interruption | Maintenance | EarlierOutage => Self::UntilRejoined,
             ClockSkew | LeaderClockSkew | ExpiredLeases | DiskLow | StoreLarge | StoreMismatch | Flapping
-            | OneEligibleLeader => Self::Ongoing,
+            | OneEligibleLeader | LogEndsOutOfQuorum => Self::Ongoing,
             _ if finding.is_explanation || matches!(finding.severity, Severity::Error) => Self::Ongoing,
             _ => Self::WhileLogged,
         }
@@ -49,7 +49,7 @@ const fn mark_label(finding: &Finding) -> Phrase {
         BrokenLink | Netsplit | EarlierBrokenLink => Phrase::MarkBrokenLink,
         Removed | MonitorRemoved => Phrase::MarkRemoved,
         NotAMember | NotInMonmap => Phrase::MarkNotAMember,
-        Joining | Isolated => Phrase::MarkJoining,
+        Joining | Isolated | LogEndsOutOfQuorum => Phrase::MarkJoining,
         StoreUnreadable | StoreLocked | StorePermissions | StoreCorrupt | StoreMissing | StoreBackend => {
             Phrase::MarkStoreUnreadable
         }

@@ -1,0 +1,78 @@
+//! Evidence against a monitor that a healthy status lists in its quorum.
+
+use monscope_core::text::Lang;
+
+use super::page::build_case;
+use super::{File, diagnose_files, faults_in, pasted};
+
+const STATUS: &str = "$ ceph -s\n    health: HEALTH_OK\n    mon: 3 daemons, quorum a,b,c (age 76s)\n";
+const VICTORY: &str = "0 log_channel(cluster) log [INF] : mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)";
+const CALL: &str = "0 log_channel(cluster) log [INF] : mon.a calling monitor election";
+const BUMP: &str = "1 paxos.0).electionLogic(9) init, last seen epoch 9, mid-election, bumping";
+const ELECTING: &str = "1 mon.a@0(electing) e1 handle_auth_request failed to assign global_id";
+const PROBING: &str = "1 mon.a@0(probing) e1 handle_auth_request failed to assign global_id";
+
+/// Formats log entries, each with its time in seconds.
+fn log(entries: &[(u32, &str)]) -> String {
+    let format_entry = |(secs, message): &(u32, &str)| {
+        let time = format!("{:02}:{:02}:{:02}", 10 + secs / 3_600, secs / 60 % 60, secs % 60);
+        format!("2026-12-30T{time}.123+0000 7f4c67fff6c0 {message}\n")
+    };
+    entries.iter().map(format_entry).collect()
+}
+
+/// Returns `text` below the status, and in a file of its own before and after it.
+fn beside_status(text: &str) -> [Vec<File>; 3] {
+    let status: File = ("status.txt".into(), STATUS.into());
+    let other: File = ("output.txt".into(), text.into());
+    [pasted(&[STATUS, text].concat()), vec![status.clone(), other.clone()], vec![other, status]]
+}
+
+#[test]
+fn a_log_that_ends_out_of_quorum_is_a_finding_that_names_the_state() {
+    let timeout = "1 mon.a@0(peon).paxos(paxos active c 1..3) lease_timeout -- calling new election";
+    let synchronizing = PROBING.replace("probing", "synchronizing");
+    for (entries, title) in [
+        (&[(0, ELECTING), (3_810, ELECTING)][..], "in a long election"),
+        (&[(0, CALL), (0, BUMP)], "in repeated election rounds"),
+        (&[(0, VICTORY), (1_800, CALL), (1_805, CALL)], "in a long election"),
+        (&[(0, VICTORY), (1_800, CALL), (1_830, CALL)], "in a long election"),
+        (&[(0, VICTORY), (1_800, PROBING)], "while the monitor is probing"),
+        (&[(0, timeout)], "while the monitor is probing"),
+        (&[(0, &synchronizing)], "while the monitor is synchronizing"),
+    ] {
+        for files in beside_status(&log(entries)) {
+            let report = diagnose_files(&files);
+            assert_eq!(faults_in(&report), ["log_ends_out_of_quorum a"], "{entries:?}");
+            assert_eq!(report.findings[0].title, format!("the log of mon.a ends {title}"));
+        }
+    }
+}
+
+#[test]
+fn a_monitor_that_was_electing_is_not_called_probing() {
+    let case = build_case(&pasted(&log(&[(0, ELECTING), (3_810, ELECTING), (3_815, VICTORY)])));
+    let text = &case.named.report(case.method).markdown;
+    assert!(text.contains("out of quorum") && !text.contains("probing"), "{text}");
+}
+
+#[test]
+fn an_election_that_has_ended_or_may_have_is_not_a_finding() {
+    let peon = "1 mon.a@0(peon).osd e7 _set_new_cache_sizes cache_size:1020054731";
+    let flush = "4 rocksdb: [db/flush_job.cc:916] Level-0 flush table #31: started";
+    for entries in [
+        &[(0, VICTORY), (1_800, CALL)][..],
+        &[(0, CALL), (0, BUMP), (5, VICTORY)],
+        &[(0, CALL), (0, BUMP), (5, peon)],
+        &[(0, CALL), (0, BUMP), (60, flush)],
+        &[(0, PROBING), (2, CALL), (3, VICTORY)],
+    ] {
+        for files in beside_status(&log(entries)) {
+            let report = diagnose_files(&files);
+            assert!(report.shows_no_fault, "{}", report.to_markdown(Lang::En));
+        }
+    }
+
+    let status_below = log(&[(0, CALL), (0, BUMP)]) + STATUS;
+    assert!(diagnose_files(&pasted(&status_below)).shows_no_fault);
+}
