@@ -76,3 +76,37 @@ fn an_election_that_has_ended_or_may_have_is_not_a_finding() {
     let status_below = log(&[(0, CALL), (0, BUMP)]) + STATUS;
     assert!(diagnose_files(&pasted(&status_below)).shows_no_fault);
 }
+
+#[test]
+fn a_start_since_the_quorum_formed_is_a_finding_that_quotes_the_row() {
+    let pod = |columns: &str| format!("rook-ceph-mon-b-58c9d6f7b4-t7mqz   2/2   Running   {columns}\n");
+    let daemon =
+        |uptime: &str| format!("mon.b  b  running ({uptime})  3s ago  41d  500M  2048M  17.2.5  cc65afd6173a\n");
+    for (quorum_age, row, has_restarted) in [
+        ("76s", pod("47 (20s ago)   41d"), true),
+        ("17s", pod("96 (28s ago)   41d"), true),
+        ("9d", pod("1 (3d4h ago)   41d"), true),
+        ("9d", pod("0   5m30s"), true),
+        ("9d", daemon("20s"), true),
+        ("76s", pod("1 (5m2s ago)   41d"), false),
+        ("9d", pod("3 (9d ago)   41d"), false),
+        ("30m", pod("3 (30m ago)   41d"), false),
+        ("9d", pod("47   41d"), false),
+        ("30s", pod("0   40s"), false),
+        ("9d", daemon("9d"), false),
+    ] {
+        for mut files in beside_status(&row) {
+            for (_, bytes) in &mut files {
+                *bytes = String::from_utf8_lossy(bytes).replace("age 76s", &format!("age {quorum_age}")).into();
+            }
+            let report = diagnose_files(&files);
+            assert_eq!(faults_in(&report), Vec::from_iter(has_restarted.then_some("restarted b")), "{row}");
+            assert!(
+                report
+                    .findings
+                    .iter()
+                    .all(|finding| finding.evidence.iter().any(|quote| quote.text.contains("unning")))
+            );
+        }
+    }
+}

@@ -3,6 +3,7 @@
 //! `surroundings` strips the enclosing text. `gather` then finds the output of each command, and `commands` parses it
 //! into observations and lists of monitors. `cluster` chooses one monmap and one quorum, and derives the scenario.
 
+mod age;
 pub mod cluster;
 mod commands;
 pub mod excerpt;

@@ -94,6 +94,8 @@ pub enum Fact {
     Process { is_running: bool },
     /// A process list shows the monitor neither as healthy nor as stopped. `is_pod` is true for Kubernetes' lists.
     NotReady { is_pod: bool },
+    /// A process list shows how long the monitor has been running.
+    Uptime(Uptime),
     /// The monitor is not running, because its pod has not started its container.
     ContainerNotStarted,
     /// The OOM killer ended the monitor's previous container.
@@ -169,6 +171,14 @@ pub struct Quorum {
     pub starts_health_output: bool,
     /// Whether the source is one monitor's admin socket, which answers even when clients time out.
     pub is_from_socket: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Uptime {
+    /// An upper bound, because process lists round ages down.
+    pub max_secs: u64,
+    /// Whether Kubernetes restarted a container that had exited, as opposed to a planned start.
+    pub follows_exit: bool,
 }
 
 /// A monitor's response to `mon_status`.

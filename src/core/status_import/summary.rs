@@ -5,7 +5,7 @@ use super::cluster::natural_sort_key;
 use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
 use super::listing::{Listing, Member, is_printed_addr, plain_addr};
-use super::observation::{Fact, Monmap, Observation, Quorum, Source};
+use super::observation::{Fact, Monmap, Observation, Quorum, Source, Uptime};
 use crate::mon::{Edition, Rank, RankSet};
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{addr_key, limits};
@@ -38,6 +38,7 @@ pub(super) struct ListedMon {
     pub(super) is_up: Option<bool>,
     /// The monitor's state in a process list.
     pub(super) process: Option<ProcessState>,
+    pub(super) uptime: Option<Uptime>,
     /// The name of the pod, if the row describes one. A monitor can have several pods.
     pub(super) pod: Option<String>,
     /// The monitor's table row. Its line number is relative to the first row.
@@ -90,6 +91,13 @@ impl ListedMon {
             None => Fact::Listed,
         };
         Observation::new(fact, vec![self.name.clone()], self.row.clone())
+    }
+
+    pub(super) fn uptime_observation(&self) -> Option<Observation> {
+        if self.process != Some(ProcessState::Running) {
+            return None;
+        }
+        Some(Observation::new(Fact::Uptime(self.uptime?), vec![self.name.clone()], self.row.clone()))
     }
 
     fn rank_observation(&self) -> Option<Observation> {
@@ -160,7 +168,8 @@ impl Summary {
             // Skip the `rank-N` placeholders that the cluster log parser creates for monitors that it cannot name.
             let named_mons = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
             let ranks = named_mons.clone().filter_map(ListedMon::rank_observation);
-            return named_mons.map(ListedMon::to_observation).chain(ranks).collect();
+            let uptimes = named_mons.clone().filter_map(ListedMon::uptime_observation);
+            return named_mons.map(ListedMon::to_observation).chain(ranks).chain(uptimes).collect();
         }
 
         let members: Vec<String> =

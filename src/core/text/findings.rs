@@ -92,6 +92,10 @@ phrases! {
         returned an error.",
     Disagreement = "{mons} is listed in the quorum, but may have just stopped",
     DisagreementRestarted = "{mons} is listed in the quorum, but may have restarted since",
+    Restarted = "{mons} has restarted, possibly since the quorum formed",
+    RestartedLikely = "The quorum is about as old as the monitor's last start, or older. A monitor that rejoins causes \
+        an election, so this one may not have rejoined, or the status may be out of date. In a pod, the container that \
+        restarted can also be a sidecar.",
     LogEndsInState = "the log of {mons} ends while the monitor is {state}",
     LogEndsInRepeatedRounds = "the log of {mons} ends in repeated election rounds",
     LogEndsInLongElection = "the log of {mons} ends in a long election",

@@ -84,6 +84,7 @@ phrases! {
     MarkCrashed = "crashed",
     MarkStopped = "not running",
     MarkNotReady = "not ready",
+    MarkRestarted = "restarted",
     MarkHung = "hung",
     MarkIsolated = "cut off",
     MarkAbsent = "unreachable",

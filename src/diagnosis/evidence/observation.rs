@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use monscope_core::input::instant::Instant;
 use monscope_core::mon::State;
 use monscope_core::status_import::cluster::{self, ClusterView};
-use monscope_core::status_import::observation::{self as status, Answer, Monmap, Quorum, Source};
+use monscope_core::status_import::observation::{self as status, Answer, Monmap, Quorum, Source, Uptime};
 
 use super::detail::{CrashKind, Detail, SlowOps};
 use super::logs::Kind;
@@ -135,6 +135,8 @@ pub(crate) enum Fact {
     Process { is_running: bool },
     /// A process list shows the monitor neither as healthy nor as stopped. `is_pod` is true for Kubernetes' lists.
     NotReady { is_pod: bool },
+    /// A process list shows how long the monitor has been running.
+    Uptime(Uptime),
     /// A status command produced no output. The command queried the observation's monitor, or the cluster if `monitors`
     /// is empty.
     NoAnswer,
@@ -386,6 +388,7 @@ impl From<status::Observation> for Observation {
             status::Fact::Process { is_running } => Fact::Process { is_running },
             status::Fact::ContainerNotStarted => Fact::Process { is_running: false },
             status::Fact::NotReady { is_pod } => Fact::NotReady { is_pod },
+            status::Fact::Uptime(uptime) => Fact::Uptime(uptime),
             status::Fact::OutOfMemory => Fact::Message(Message::OutOfMemory, None),
             status::Fact::RestartLoop => Fact::Message(Message::RestartLoop, None),
             status::Fact::TooFewRunning => Fact::Message(Message::Unrecognized, None),

@@ -56,6 +56,7 @@ named! {
         ClientSetup => "client_setup",
         ClientError => "client_error",
         Disagreement => "disagreement",
+        Restarted => "restarted",
         LogEndsOutOfQuorum => "log_ends_out_of_quorum",
         // Joining the quorum.
         NoLocation => "no_location",

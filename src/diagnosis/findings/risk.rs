@@ -126,7 +126,8 @@ impl QuorumNetwork<'_> {
 }
 
 fn has_failed_member(quorum: &QuorumClaim<'_>, matches: &[RuleMatch<'_>]) -> bool {
-    const FAILURES: [Cause; 4] = [Cause::Disagreement, Cause::Hung, Cause::LogEndsOutOfQuorum, Cause::NotReady];
+    const FAILURES: [Cause; 5] =
+        [Cause::Disagreement, Cause::Hung, Cause::LogEndsOutOfQuorum, Cause::NotReady, Cause::Restarted];
     matches
         .iter()
         .filter(|(rule, _)| FAILURES.contains(&rule.cause))

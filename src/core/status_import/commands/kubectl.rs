@@ -2,10 +2,11 @@
 
 use std::net::Ipv4Addr;
 
+use super::super::age::parse_age_secs;
 use super::super::summary::{ListedMon, ProcessState, Summary};
 use super::{LineCursor, ParseResult, ParsedOutput, item_row, quote_field, text_field};
 use crate::scenario::syntax::Node;
-use crate::status_import::observation::{Fact, Observation};
+use crate::status_import::observation::{Fact, Observation, Uptime};
 
 const COMMAND: &str = "kubectl get";
 /// The statuses of a pod whose containers have run, or may have. The reasons for not starting one are open-ended.
@@ -39,7 +40,8 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
 /// Combines rows, of which a monitor has several if its pod was replaced, or in the output of `kubectl get --watch`.
 fn summarize(mut rows: Vec<ListedMon>, faults: Vec<Observation>) -> Option<ParseResult> {
     ignore_replaced_pods(&mut rows);
-    let observations = rows.iter().map(ListedMon::to_observation).chain(faults).collect();
+    let uptimes = rows.iter().filter_map(ListedMon::uptime_observation);
+    let observations = rows.iter().map(ListedMon::to_observation).chain(uptimes).chain(faults).collect();
 
     let mut mons: Vec<ListedMon> = Vec::new();
     for row in rows {
@@ -125,7 +127,16 @@ fn parse_pod_row(pod_name: &str, is_ready: bool, status: &str, columns: &[&str])
         state => state,
     };
     let addr = columns.iter().copied().find(|word| word.parse::<Ipv4Addr>().is_ok()).unwrap_or_default();
-    Some(ListedMon { pod: Some(pod_name.to_owned()), ..listed_mon(name, state).with_addr(addr) })
+    let uptime = parse_uptime(columns);
+    Some(ListedMon { pod: Some(pod_name.to_owned()), uptime, ..listed_mon(name, state).with_addr(addr) })
+}
+
+/// Reads the columns `RESTARTS` and `AGE`, as in `2/2  Running  96 (28s ago)  41d`. Before version 1.22, kubectl does
+/// not say when the last restart was, so the pod's age is the only bound.
+fn parse_uptime(columns: &[&str]) -> Option<Uptime> {
+    let [_ready, _status, _restart_count, age, ..] = columns else { return None };
+    let max_secs = parse_age_secs(age.trim_start_matches('('))?.end;
+    Some(Uptime { max_secs, follows_exit: age.starts_with('(') })
 }
 
 fn listed_mon(name: &str, state: ProcessState) -> ListedMon {

@@ -1,12 +1,13 @@
 //! Parses `ceph orch ps`, which lists cephadm's daemons, and `ceph orch ls`, which only counts them. For
 //! `ceph orch ls`, the monitors' names are taken from the placement hosts.
 
+use super::super::age::parse_age_secs;
 use super::super::facts::new_observation;
 use super::super::refusal::with_next_step;
 use super::super::summary::{ListedMon, ProcessState, Summary};
 use super::{LineCursor, ParseResult, integer_field, item_row, quote_field, text_field};
 use crate::scenario::syntax::{DocError, Node};
-use crate::status_import::observation::Fact;
+use crate::status_import::observation::{Fact, Uptime};
 use crate::text::Phrase;
 
 const PS_COMMAND: &str = "ceph orch ps";
@@ -40,7 +41,14 @@ fn parse_ps_row(line: &str) -> Option<ListedMon> {
     if !line.contains("ago") && !line.contains("<unknown>") {
         return None;
     }
-    Some(ListedMon { process: Some(parse_state(status)), ..ListedMon::new(name, Some(is_up)) })
+    let uptime = words.next().and_then(parse_uptime);
+    Some(ListedMon { process: Some(parse_state(status)), uptime, ..ListedMon::new(name, Some(is_up)) })
+}
+
+/// Parses the `(5d)` that follows `running`.
+fn parse_uptime(word: &str) -> Option<Uptime> {
+    let age = word.strip_prefix('(')?.strip_suffix(')')?;
+    Some(Uptime { max_secs: parse_age_secs(age)?.end, follows_exit: false })
 }
 
 fn parse_state(status: &str) -> ProcessState {

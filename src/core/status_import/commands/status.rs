@@ -1,5 +1,6 @@
 //! Parses `ceph status` (`ceph -s`). Since Luminous, it prints the monitors' names but not their addresses.
 
+use super::super::age::parse_age_secs;
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, ParsedOutput, integer_field, parse_monmap, text_field};
 use crate::scenario::syntax::{DocError, Node, Number};
@@ -94,7 +95,7 @@ fn parse_members(line: &str) -> Summary {
         leader: text_after(line, "leader: ").unwrap_or_default().to_owned(),
         // Only Nautilus and later releases print the quorum's age.
         is_modern: after_age_label.is_some(),
-        quorum_age_secs: age.and_then(parse_age_secs),
+        quorum_age_secs: age.and_then(parse_age_secs).map(|secs| secs.start),
         ..Summary::default()
     }
 }
@@ -110,16 +111,6 @@ fn parse_names(text: &str, is_up: bool) -> Vec<ListedMon> {
     let text = text.replace(", ", ",");
     let list = text.split_whitespace().next().unwrap_or_default();
     list.split(',').filter(|name| !name.is_empty()).map(|name| ListedMon::new(name, Some(is_up))).collect()
-}
-
-/// Parses an age such as `27s`, `0.9s`, `41m` or `2w` into whole seconds.
-fn parse_age_secs(age: &str) -> Option<u64> {
-    const SECS_BY_UNIT: [(char, u64); 7] =
-        [('s', 1), ('m', 60), ('h', 3_600), ('d', 86_400), ('w', 604_800), ('M', 2_592_000), ('y', 31_536_000)];
-    let (number, unit_secs) =
-        SECS_BY_UNIT.iter().find_map(|(unit, unit_secs)| Some((age.strip_suffix(*unit)?, unit_secs)))?;
-    let whole_units: u64 = number.split('.').next()?.parse().ok()?;
-    whole_units.checked_mul(*unit_secs)
 }
 
 fn read_quorum(node: &Node<'_>) -> Option<Vec<ListedMon>> {

@@ -3,23 +3,39 @@
 use monscope_core::mon::State;
 use monscope_core::text::Phrase;
 
-use super::Confidence::Observed;
-use super::steps::{GET_CURRENT_STATUS, step};
+use super::Confidence::{Observed, Possible};
+use super::steps::{GET_CURRENT_STATUS, READ_JOURNAL, Step, step};
 use super::{Context, Detection, Detector, Rule};
 use crate::evidence::detail::Detail;
 use crate::evidence::logs::Kind;
+use crate::evidence::observation::Fact;
 use crate::findings::Cause;
 use crate::findings::monitor::Monitor;
 use crate::shell::Command::MonStatus;
 
-pub(super) const RULES: &[Rule] = &[Rule::warning(
-    Cause::LogEndsOutOfQuorum,
-    Phrase::LogEndsInState,
-    Detector::Monitor(detect_final_absence),
-    &[step(Phrase::StepAsk, &[MonStatus]), GET_CURRENT_STATUS],
-)
-.explains(&[Kind::Outside, Kind::NoMajority])
-.with_likely_cause(Phrase::LogEndsOutOfQuorumLikely)];
+/// The time that is allowed for between printing a status and listing the pods.
+const MAX_LISTING_DELAY_SECS: u64 = 45;
+
+/// Unlike `QUERY_STATUS`, this is suggested even if the input has an answer, which may be out of date.
+const QUERY_AGAIN: Step = step(Phrase::StepAsk, &[MonStatus]);
+
+pub(super) const RULES: &[Rule] = &[
+    Rule::warning(
+        Cause::LogEndsOutOfQuorum,
+        Phrase::LogEndsInState,
+        Detector::Monitor(detect_final_absence),
+        &[QUERY_AGAIN, GET_CURRENT_STATUS],
+    )
+    .explains(&[Kind::Outside, Kind::NoMajority])
+    .with_likely_cause(Phrase::LogEndsOutOfQuorumLikely),
+    Rule::warning(
+        Cause::Restarted,
+        Phrase::Restarted,
+        Detector::Monitor(detect_restart),
+        &[QUERY_AGAIN, READ_JOURNAL, GET_CURRENT_STATUS],
+    )
+    .with_likely_cause(Phrase::RestartedLikely),
+];
 
 /// Whether the monitor may be in a quorum that the input shows, and no earlier rule has found that it is not.
 fn is_presumed_member(context: &Context<'_, '_>, monitor: &Monitor<'_>) -> bool {
@@ -42,4 +58,19 @@ fn detect_final_absence<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     let has_repeated = line.has_detail(&Detail::RepeatedRound);
     let title = if has_repeated { Phrase::LogEndsInRepeatedRounds } else { Phrase::LogEndsInLongElection };
     Some(detection.with_title(title).with_evidence(monitor.long_election(line, observations)))
+}
+
+/// Detects a member that has been running for less time than the quorum has existed.
+fn detect_restart<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let row = monitor.find_latest(|fact| matches!(fact, Fact::Uptime(_)))?;
+    let Fact::Uptime(uptime) = row.fact else { return None };
+    let quorum = context.cluster.quorum()?;
+
+    // A planned start just before the quorum formed is normal, but a container that has exited may do so again.
+    let margin_secs = if uptime.follows_exit { MAX_LISTING_DELAY_SECS } else { 0 };
+    let is_recent = uptime.max_secs <= quorum.age_secs.unwrap_or_default().saturating_add(margin_secs);
+    if !is_recent || !is_presumed_member(context, monitor) {
+        return None;
+    }
+    Detection::for_monitor(monitor, Possible, vec![row, quorum.observation])
 }

@@ -69,6 +69,7 @@ const fn mark_label(finding: &Finding) -> Phrase {
         ContainerFailed => Phrase::MarkContainerFailed,
         Hung => Phrase::MarkHung,
         NotReady => Phrase::MarkNotReady,
+        Restarted => Phrase::MarkRestarted,
         Unreachable | Partition => Phrase::MarkIsolated,
         Absent => Phrase::MarkAbsent,
         Interruption | EarlierOutage => Phrase::MarkInterruption,
