@@ -110,3 +110,21 @@ fn a_start_since_the_quorum_formed_is_a_finding_that_quotes_the_row() {
         }
     }
 }
+
+#[test]
+fn a_store_error_that_names_no_monitor_is_a_finding_that_accuses_none() {
+    let prefix = "3 rocksdb: [db/db_impl/db_impl_compaction_flush.cc:2808] Waiting after background compaction error:";
+    for error in [
+        format!("{prefix} Corruption: block checksum mismatch"),
+        format!("{prefix} IO error: No space left on device"),
+        format!("{prefix} IO error: While appending to file: 000123.sst: Input/output error"),
+        "-1 rocksdb: Background error: compaction failed".to_owned(),
+    ] {
+        for files in beside_status(&log(&[(0, &error)])) {
+            assert_eq!(faults_in(&diagnose_files(&files)), ["store_error"], "{error}");
+        }
+        for files in beside_status(&log(&[(0, "1 osd.3 91 state: booting -> active"), (1, &error)])) {
+            assert!(diagnose_files(&files).shows_no_fault, "{error}");
+        }
+    }
+}

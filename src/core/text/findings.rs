@@ -227,6 +227,9 @@ phrases! {
         warning. The leader compares its store with each peon's. After each `scrub mismatch`, it logs its own rank and \
         then the peon's. If only one of several peons differs, suspect that peon. If all of them differ, suspect the \
         leader.",
+    UnattributedStoreError = "a store reported an error, and the input does not show which daemon it belongs to",
+    UnattributedStoreErrorLikely = "Monitors and OSDs both use RocksDB. If a monitor wrote this line, its store is \
+        damaged, or its disk is full or failing, and it may exit.",
     NoLocation = "{mons} cannot join because it has no CRUSH location, which stretch mode requires",
     NoLocationLikely = "The monitor was started without `--set-crush-location`, so the leader is ignoring its requests \
         to join.",

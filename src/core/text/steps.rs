@@ -24,6 +24,7 @@ phrases! {
     StepLoad = "On {host}, check the disk latency and the load:",
     StepMemory = "On {host}, check free memory and the kernel log. In a container, check the memory limit too:",
     StepStore = "On {host}, check that the store is mounted, and look for disk errors:",
+    StepFindStoreOwner = "On {host}, look for this line in the monitor's log:",
     StepOwner = "On {host}, check who owns the store or its volume, and which file system it is on:",
     StepSecondProcess = "On {host}, check whether another process, such as a second monitor, is already using the \
         store:",

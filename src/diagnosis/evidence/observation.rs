@@ -203,6 +203,8 @@ pub(crate) enum Message {
     StoreLocked,
     StoreForbidden,
     StoreUnreadable,
+    /// An error of a database whose daemon is unknown, and so may be an OSD.
+    UnattributedStoreError,
     ScrubMismatch,
     /// This build of Ceph does not support the store's database backend.
     StoreBackend,

@@ -84,6 +84,7 @@ named! {
         OneEligibleLeader => "one_eligible_leader",
         // Delays, past faults and maintenance.
         StoreMismatch => "store_mismatch",
+        StoreError => "store_error",
         Slow => "slow",
         EarlierOutOfMemory => "earlier_out_of_memory",
         EarlierCrash => "earlier_crash",

@@ -14,7 +14,7 @@ use super::{Collector, own_file_warning, unusable_input_error};
 use crate::evidence::file_names::{self, KnownNames};
 use crate::evidence::leader::logged_leader;
 use crate::evidence::logs::{LogReader, ReadProblem, Run};
-use crate::evidence::observation::{Evidence, Fact, Observation, StatusClaims};
+use crate::evidence::observation::{Evidence, Fact, Message, Observation, StatusClaims};
 use crate::evidence::reader::Reading;
 use crate::evidence::{clusters, timeline};
 use crate::shell::Method;
@@ -39,8 +39,10 @@ impl Collector {
             watch.date_status(*file, &mut self.evidence.observations, &log_run);
         }
 
-        // Warnings that were not understood are not enough for a report.
-        if self.evidence.observations.iter().all(Observation::is_unknown_warning) {
+        // Lines that may not concern any monitor are not enough for a report.
+        let is_inconclusive =
+            |line: &Observation| line.is_unknown_warning() || line.is_message(Message::UnattributedStoreError);
+        if self.evidence.observations.iter().all(is_inconclusive) {
             self.evidence.observations.clear();
         }
         let problems = self.take_problems(&log_run);

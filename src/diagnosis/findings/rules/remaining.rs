@@ -15,7 +15,7 @@ use crate::findings::Cause;
 use crate::findings::cluster::Cluster;
 use crate::findings::monitor::{FATAL_MESSAGES, Monitor};
 use crate::findings::wording::name;
-use crate::shell::Command::{ClusterErrors, MonDump, Scrub};
+use crate::shell::Command::{ClusterErrors, MonDump, ReadLog, Scrub};
 
 /// Nonfatal errors that `detect_other_errors` reports if no other finding cites them, even if the fault has ended.
 const FAULT_MESSAGES: &[Message] =
@@ -46,6 +46,13 @@ pub(super) const RULES: &[Rule] = &[
     )
     .with_likely_cause(Phrase::StoreMismatchLikely)
     .role(Remark),
+    Rule::warning(
+        Cause::StoreError,
+        Phrase::UnattributedStoreError,
+        Detector::Cluster(detect_store_error),
+        &[step(Phrase::StepFindStoreOwner, &[ReadLog]), CHECK_DISK_ERRORS],
+    )
+    .with_likely_cause(Phrase::UnattributedStoreErrorLikely),
     Rule::warning(
         Cause::IgnoredPeer,
         Phrase::PeerUnknown,
@@ -100,6 +107,11 @@ fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         _ => Phrase::StoreMismatch,
     };
     vec![Detection::new(monitors, Observed, evidence).with_title(title)]
+}
+
+fn detect_store_error<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let errors = context.cluster.observations.iter().filter(|line| line.is_message(Message::UnattributedStoreError));
+    Vec::from_iter(cite_newest(context, Vec::new(), errors.collect()))
 }
 
 /// Detects a `mon addr` option that differs from the monmap. The monitor ignores it, so it explains no failure.

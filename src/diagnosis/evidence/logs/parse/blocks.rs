@@ -295,8 +295,11 @@ impl BlockTracker {
             {
                 self.attributed.add(with_writer(observation, name));
             } else if observation.is_about(UNNAMED_MONITOR) {
-                // An observation about `ANY_DAEMON` is dropped instead, because it may not come from a monitor.
                 self.attributed.add(observation);
+            } else if is_store_error(&observation) {
+                // Any other observation about `ANY_DAEMON` is dropped, because it may not come from a monitor.
+                let fact = Fact::Message(Message::UnattributedStoreError, None);
+                self.attributed.add(Observation { fact, monitors: Vec::new(), ..observation });
             }
         }
         file_writer.map(str::to_owned)
@@ -317,6 +320,14 @@ fn is_command_reply(observation: &Observation) -> bool {
                 | Fact::NoAnswer
                 | Fact::Message(SocketMissing | SocketRefused | Exited | RestartLoop | ContainerFailed, _)
         )
+}
+
+fn is_store_error(observation: &Observation) -> bool {
+    use Message::{DiskFull, StoreCorrupt, StoreMissing};
+    let text = observation.source.text.quotation();
+    matches!(observation.fact, Fact::Message(DiskFull | StoreCorrupt | StoreMissing, _))
+        || text.starts_with("rocksdb:")
+        || text.starts_with("leveldb:")
 }
 
 fn with_writer(mut observation: Observation, writer: &str) -> Observation {

@@ -372,6 +372,10 @@ fn find_messages(record: &Record<'_>, text: &str, journal: Option<&JournalPrefix
 
 fn is_error(record: &Record<'_>, text: &str, is_monitor_process: bool) -> bool {
     const ERROR_PREFIXES: [&str; 3] = ["ceph-mon: error ", "ceph-mon: unable ", "ceph-mon: failed "];
+    // RocksDB logs its errors at levels of its own.
+    if text.starts_with("rocksdb:") && text.contains("IO error: ") {
+        return true;
+    }
     if let Some(level) = record.entry().and_then(|entry| entry.level) {
         return level == -1;
     }
