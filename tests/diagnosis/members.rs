@@ -128,3 +128,32 @@ fn a_store_error_that_names_no_monitor_is_a_finding_that_accuses_none() {
         }
     }
 }
+
+#[test]
+fn a_kill_that_ends_the_journal_is_not_ended_by_a_containers_utc() {
+    let unit = "ceph-6c2d9e40-1b7a-4c55-8e13-90af47d2b6c1@mon.a.service";
+    // If the host is at UTC-5, this is 90 minutes after the victory.
+    let kill = format!("Dec 30 06:30:00 a systemd[1]: {unit}: Main process exited, code=exited, status=137/n/a\n");
+    let start = format!("Dec 30 06:30:10 a systemd[1]: Started {unit} - Ceph mon.a.\n");
+    let container_log = log(&[(0, CALL), (1, VICTORY)]);
+
+    let separate = |journal: &str, log: &str| -> Vec<File> {
+        vec![("journal.txt".into(), journal.into()), ("ceph-mon.a.log".into(), log.into())]
+    };
+    for files in [
+        separate(&kill, &container_log),
+        [separate(&kill, &container_log), pasted(STATUS)].concat(),
+        pasted(&format!("{kill}{container_log}")),
+        pasted(&format!("{container_log}{kill}")),
+    ] {
+        let (report, case) = (diagnose_files(&files), build_case(&files));
+        let text = &case.named.report(case.method).markdown;
+        assert!(matches!(&faults_in(&report).join("; ")[..], "stopped a" | "disagreement a"), "{text}");
+        assert!(!text.contains("rejoined"), "{text}");
+    }
+
+    let next_day = container_log.replace("12-30", "12-31");
+    for files in [separate(&(kill.clone() + &start), &container_log), separate(&kill, &next_day)] {
+        assert!(diagnose_files(&files).findings.iter().all(|finding| finding.cause == "interruption"), "{files:?}");
+    }
+}

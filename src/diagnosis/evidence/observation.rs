@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use monscope_core::input::instant::Instant;
+use monscope_core::input::instant::{HOUR, Instant};
 use monscope_core::mon::State;
 use monscope_core::status_import::cluster::{self, ClusterView};
 use monscope_core::status_import::observation::{self as status, Answer, Monmap, Quorum, Source, Uptime};
@@ -11,6 +11,9 @@ use super::detail::{CrashKind, Detail, SlowOps};
 use super::logs::Kind;
 use super::timeline::ClusterChange;
 use crate::shell::Install;
+
+/// The most by which a local time can be behind UTC.
+const MAX_WESTERN_OFFSET_US: i64 = 12 * HOUR;
 
 pub(crate) type QuorumClaim<'a> = cluster::QuorumClaim<'a, Observation>;
 pub(crate) type StatusClaims<'a> = cluster::StatusClaims<'a, Observation>;
@@ -87,6 +90,8 @@ pub(crate) struct Observation {
     pub(crate) source: Source,
     /// The times of the first and last occurrence. `None` for status output and for log lines without a timestamp.
     pub(crate) period: Option<Period>,
+    /// Whether `period` is a local time that was read as UTC.
+    pub(crate) is_zone_unknown: bool,
     /// For status output that a cluster log follows, as in `ceph -w`: the time of the log's first entry.
     pub(crate) watch_start: Option<Instant>,
     /// The number of times that the fact occurs.
@@ -276,7 +281,17 @@ pub(crate) enum Message {
 
 impl Observation {
     pub(crate) fn new(fact: Fact, monitors: Vec<String>, source: Source) -> Self {
-        Self { fact, monitors, reporter: None, source, period: None, watch_start: None, count: 1, detail: None }
+        Self {
+            fact,
+            monitors,
+            reporter: None,
+            source,
+            period: None,
+            is_zone_unknown: false,
+            watch_start: None,
+            count: 1,
+            detail: None,
+        }
     }
 
     /// Returns the time of the last occurrence, if known.
@@ -447,6 +462,9 @@ impl ClusterView for Observation {
 
     fn is_after(&self, other: &Self) -> bool {
         match (self.at(), other.at()) {
+            (Some(time), Some(other_time)) if other.is_zone_unknown && !self.is_zone_unknown => {
+                time.since(other_time) > MAX_WESTERN_OFFSET_US
+            }
             (Some(time), Some(other_time)) if time != other_time => time > other_time,
             _ => self.source.is_below(&other.source),
         }

@@ -372,10 +372,8 @@ impl<'a> Monitor<'a> {
 
 /// Whether `line` follows `earlier` by more than `margin_us`. Without timestamps, the order in the file decides.
 fn is_later_by(line: &Observation, earlier: &Observation, margin_us: i64) -> bool {
-    match (line.at(), earlier.at()) {
-        (Some(at), Some(earlier_at)) => at.since(earlier_at) > margin_us,
-        _ => line.is_after(earlier),
-    }
+    let exceeds_margin = line.at().zip(earlier.at()).is_none_or(|(at, earlier_at)| at.since(earlier_at) > margin_us);
+    line.is_after(earlier) && exceeds_margin
 }
 
 pub(super) fn latest<'a>(observations: impl Iterator<Item = &'a Observation>) -> Option<&'a Observation> {

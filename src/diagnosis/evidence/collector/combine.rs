@@ -29,6 +29,7 @@ impl Collector {
         let known_names = KnownNames::new(&self.evidence.observations, &self.guessed_monitors);
         self.evidence.observations.extend(timeline::log_observations(&log_run));
 
+        self.mark_unknown_zones(&log_run);
         self.resolve_guessed_monitors(&known_names, &mut log_run);
         self.interpret_empty_files();
         self.confirm_tentative_observations(&known_names);
@@ -81,6 +82,17 @@ impl Collector {
         let has_host_names =
             self.evidence.observations.iter().flat_map(|observation| &observation.monitors).any(is_host_name);
         self.evidence.install.method = if has_host_names { Method::Cephadm } else { Method::Rook };
+    }
+
+    /// Marks the journal entries whose zone was taken from a container, which says nothing about its host's.
+    fn mark_unknown_zones(&mut self, log_run: &Run) {
+        if self.evidence.install.method != Method::Cephadm {
+            return;
+        }
+        for observation in &mut self.evidence.observations {
+            let Source { file, line, .. } = observation.source;
+            observation.is_zone_unknown = line > 0 && log_run.has_daemon_utc(file, line);
+        }
     }
 
     /// Replaces each name that was taken from a log's file name with that of the monitor that it refers to.

@@ -222,6 +222,14 @@ impl Run {
         self.time_corrections.line_time(file, line_number, at)
     }
 
+    /// Whether a line has its host's local time, which was read as UTC only because a daemon logs in UTC.
+    pub(crate) fn has_daemon_utc(&self, file: usize, line_number: u64) -> bool {
+        let timebase = &self.time_corrections.timebase;
+        timebase
+            .segment_index_of(file, line_number)
+            .is_some_and(|index| timebase.segments[index as usize].has_daemon_utc)
+    }
+
     /// Whether the year or zone of any line was corrected after it was read.
     pub fn has_corrected_times(&self) -> bool {
         self.time_corrections.timebase.has_corrections() || !self.time_corrections.zone_offsets.is_empty()

@@ -33,9 +33,11 @@ pub(crate) fn infer(store: &mut EventStore, hosts: &BTreeMap<usize, String>) {
     }
 
     let zone_by_file = choose_zones(store, hosts);
+    let has_host_zone = store.timebase.segments.iter().any(|segment| segment.shown_zones.host.is_some());
     for segment in store.timebase.segments.iter_mut().filter(|segment| segment.lacks_zone) {
         if let Some(zone) = zone_by_file.get(&segment.file) {
             segment.assume_zone(*zone);
+            segment.has_daemon_utc = segment.has_syslog_times && *zone == 0 && !has_host_zone;
         }
     }
 }

@@ -64,6 +64,8 @@ pub(crate) struct Segment {
     pub(crate) lacks_zone: bool,
     /// The zone in which times that lack one are read, in minutes east of UTC.
     pub(crate) assumed_zone: i64,
+    /// Whether the host's zone is assumed to be UTC only because a daemon logs in UTC, as it does in any container.
+    pub(crate) has_daemon_utc: bool,
     pub(crate) shown_zones: Zones,
     /// Whether any line has only a timestamp in the syslog format, which is in the host's zone.
     pub(crate) has_syslog_times: bool,
@@ -160,6 +162,7 @@ impl FileClock {
             lacks_year,
             lacks_zone,
             assumed_zone: if lacks_zone { assumed_zone } else { 0 },
+            has_daemon_utc: false,
             shown_zones,
             has_syslog_times: !timestamp.has_year,
             is_leap_day: timestamp.is_undated_leap_day(),
