@@ -1,7 +1,7 @@
 //! A monitor's failure beside a healthy status: which of them describes the monitor now.
 
 use monscope_core::text::Lang;
-use monscope_diagnosis::findings::{Options, QuorumState, Severity};
+use monscope_diagnosis::findings::{Confidence, Options, QuorumState, Severity};
 use monscope_diagnosis::report::{Report, diagnose};
 use monscope_diagnosis::shell::Method;
 
@@ -98,6 +98,23 @@ fn a_healthy_status_below_a_failure_ends_it() {
 fn a_log_that_shows_the_return_keeps_its_note() {
     let report = diagnose_files(&pasted(&[HEALTHY, &log(&[SHUTDOWN, START, PEON])].concat()));
     assert!(report.shows_no_fault && says_rejoined(&report), "{report:#?}");
+}
+
+#[test]
+fn a_return_is_observed_only_if_a_quoted_line_shows_it() {
+    let answer = mon_status("peon", 8, "0, 1, 2");
+    for (parts, return_line) in [
+        ([&log(&[SHUTDOWN]), HEALTHY], None),
+        ([&log(&[SHUTDOWN, START]), HEALTHY], None),
+        ([&log(&[SHUTDOWN, START, PEON]), HEALTHY], Some("(peon)")),
+        ([&log(&[SHUTDOWN]), &answer], Some("\"peon\"")),
+    ] {
+        let report = diagnose_files(&pasted(&parts.concat()));
+        let [finding] = &report.findings[..] else { panic!("{report:#?}") };
+        assert_eq!(says_rejoined(&report), return_line.is_some(), "{finding:#?}");
+        assert_eq!(finding.confidence == Confidence::Observed, return_line.is_some(), "{finding:#?}");
+        assert!(return_line.is_none_or(|line| finding.evidence[1].text.contains(line)), "{finding:#?}");
+    }
 }
 
 #[test]

@@ -258,6 +258,28 @@ impl<'a> Monitor<'a> {
             || self.logged_state().is_some_and(|(line, state)| state.in_quorum() && is_later_by(line, message, 0))
     }
 
+    /// Returns a line that shows the monitor in a quorum after `departure`: an election, or its own state. A status of
+    /// the cluster does not count, because it can list a monitor that has just stopped.
+    pub(crate) fn return_after(&self, departure: &Observation) -> Option<&'a Observation> {
+        if let Some(election) = self.last_joined_election
+            && election.is_after(departure)
+        {
+            return Some(election);
+        }
+        if let Some((line, answer)) = self.status_answer()
+            && answer.state.in_quorum()
+            && line.is_after(departure)
+        {
+            return Some(line);
+        }
+
+        // A role just after an exit may still come from the old process, so require that the exit is superseded too.
+        let (line, state) = self.logged_state()?;
+        let has_returned =
+            state.in_quorum() && line.is_after(departure) && self.without_status().is_superseded(departure);
+        has_returned.then_some(line)
+    }
+
     fn last_start(&self) -> Option<&'a Observation> {
         self.last_message(&[Message::Started, Message::Loopback])
     }

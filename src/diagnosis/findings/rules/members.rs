@@ -4,20 +4,16 @@ use monscope_core::mon::State;
 use monscope_core::text::Phrase;
 
 use super::Confidence::{Observed, Possible};
-use super::steps::{GET_CURRENT_STATUS, READ_JOURNAL, Step, step};
+use super::steps::{GET_CURRENT_STATUS, QUERY_AGAIN, READ_JOURNAL};
 use super::{Context, Detection, Detector, Rule};
 use crate::evidence::detail::Detail;
 use crate::evidence::logs::Kind;
 use crate::evidence::observation::Fact;
 use crate::findings::Cause;
 use crate::findings::monitor::Monitor;
-use crate::shell::Command::MonStatus;
 
 /// The time that is allowed for between printing a status and listing the pods.
 const MAX_LISTING_DELAY_SECS: u64 = 45;
-
-/// Unlike `QUERY_STATUS`, this is suggested even if the input has an answer, which may be out of date.
-const QUERY_AGAIN: Step = step(Phrase::StepAsk, &[MonStatus]);
 
 pub(super) const RULES: &[Rule] = &[
     Rule::warning(

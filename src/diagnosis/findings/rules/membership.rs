@@ -2,9 +2,9 @@
 
 use monscope_core::text::Phrase;
 
-use super::Confidence::Observed;
+use super::Confidence::{Observed, Possible};
 use super::Severity::Note;
-use super::steps::{Step, step};
+use super::steps::{QUERY_AGAIN, Step, step};
 use super::{Context, Detection, Detector, Rule};
 use crate::evidence::logs::Kind;
 use crate::evidence::observation::{Fact, Message, Observation};
@@ -36,7 +36,17 @@ fn detect_maintenance<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<
     if !monitor.is_healthy_member() {
         return None;
     }
-    Detection::for_monitor(monitor, Observed, monitor.messages(&[Message::Terminated]))
+
+    let shutdown = monitor.last_message(&[Message::Terminated])?;
+    let shutdowns = monitor.messages(&[Message::Terminated]);
+    if let Some(return_line) = monitor.return_after(shutdown) {
+        return Some(Detection::for_monitor(monitor, Observed, shutdowns)?.with_evidence([return_line]));
+    }
+
+    let detection = Detection::for_monitor(monitor, Possible, shutdowns)?
+        .with_title(Phrase::MaintenanceUnconfirmed)
+        .with_likely_cause(Phrase::MaintenanceUnconfirmedLikely);
+    Some(detection.with_steps(&[QUERY_AGAIN]))
 }
 
 fn detect_addition<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

@@ -130,6 +130,8 @@ pub(super) const CHECK_DISK_ERRORS: Step = step(Phrase::StepDiskErrors, &[Kernel
 pub(super) const SEARCH_TRACKER: Step = step(Phrase::StepSearchTracker, &[]);
 pub(super) const READ_LOG: Step = step(Phrase::StepReadLog, &[ReadLog]).unless_output_known();
 pub(super) const QUERY_STATUS: Step = step(Phrase::StepAsk, &[MonStatus]).unless_output_known();
+/// Unlike `QUERY_STATUS`, this is suggested even if the input has an answer, which may be out of date.
+pub(super) const QUERY_AGAIN: Step = step(Phrase::StepAsk, &[MonStatus]);
 pub(super) const QUERY_PEERS: Step =
     step(Phrase::StepAskPeers, &[MonStatus]).with_scope(StepScope::Peers).unless_output_known();
 pub(super) const START_MONITOR: Step = step(Phrase::StepStart, &[Start]);
