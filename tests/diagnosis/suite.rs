@@ -33,6 +33,7 @@ mod secrets;
 mod sharing;
 mod sources;
 mod sync_loop;
+mod times;
 mod tools;
 mod unread;
 

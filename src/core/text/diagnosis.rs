@@ -50,6 +50,7 @@ phrases! {
     ReportRestartGuide = "docs/troubleshooting.md#restart-upgrade-add-or-remove-a-monitor",
     ReportTimes = "({count} times)",
     ReportPeriod = "from {from} to {to}",
+    ReportFirstAndLast = "first seen at {from}, last seen at {to}",
     ReportRepeated = "{count} times from {from} to {to}, on average every {span}",
     ReportEmptyFile = "(the file is empty)",
     ReportWithheld = "(text redacted)",

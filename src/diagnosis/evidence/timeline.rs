@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use monscope_core::input::instant::Instant;
 use monscope_core::status_import::excerpt::excerpt;
 use monscope_core::status_import::observation::{Source, rank_placeholder};
 
@@ -51,6 +52,8 @@ pub(crate) struct ChangeRecord {
 /// The incidents of one kind and set of monitors.
 struct IncidentGroup {
     count: u32,
+    /// The earliest time at which the first incident can have begun.
+    start: Instant,
     period: Period,
     last_index: usize,
 }
@@ -100,7 +103,12 @@ fn incident_observations(log_run: &Run) -> impl Iterator<Item = Observation> {
     let mut groups: BTreeMap<(Kind, &[usize]), IncidentGroup> = BTreeMap::new();
     for (index, (kind, monitors, interval)) in log_run.incidents().enumerate() {
         let period = Period::at(interval.to);
-        let group = groups.entry((kind, monitors)).or_insert(IncidentGroup { count: 0, period, last_index: index });
+        let group = groups.entry((kind, monitors)).or_insert(IncidentGroup {
+            count: 0,
+            start: interval.from,
+            period,
+            last_index: index,
+        });
         group.count += 1;
         group.period = group.period.union(period);
         group.last_index = index;
@@ -110,7 +118,10 @@ fn incident_observations(log_run: &Run) -> impl Iterator<Item = Observation> {
         let lines = log_run.episode(group.last_index).map(|incident| incident.lines).unwrap_or_default();
         let source = line_source(log_run, lines.first(), kind.name());
         let observation = Observation::new(Fact::Incident(kind), monitor_names(log_run, monitors), source);
-        Observation { period: Some(group.period), count: group.count, ..observation }
+
+        // Measure a series between the ends of its incidents, so that their mean interval is exact.
+        let first = if group.count == 1 { group.start } else { group.period.first };
+        Observation { period: Some(Period { first, ..group.period }), count: group.count, ..observation }
     })
 }
 

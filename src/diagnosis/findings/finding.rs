@@ -1,18 +1,17 @@
 //! Renders the results of the rules as findings, with their evidence and next steps.
 
-use std::mem::discriminant;
-
+use monscope_core::input::instant::Instant;
 use monscope_core::text::{Lang, LocalizedText, Phrase};
 use serde::{Deserialize, Serialize};
 
 use super::cluster::Cluster;
 use super::monitor::Monitor;
 use super::rules::{Confidence, Detection, FindingRole, Rule, RuleMatch, Severity, Step, StepCondition, StepScope};
-use super::wording::{format_duration, names};
-use super::{Cause, Options};
+use super::wording::names;
+use super::{Cause, Options, occurrence};
 use crate::evidence::detail::Detail;
 use crate::evidence::logs::{Kind, TimeBounds};
-use crate::evidence::observation::{Evidence, Fact, Message, Observation, Period, StepResult};
+use crate::evidence::observation::{Evidence, Fact, Message, Observation, StepResult};
 use crate::shell::{Command, CommandTarget};
 
 /// One conclusion of the diagnosis, with its evidence and next steps.
@@ -37,6 +36,9 @@ pub struct Finding {
     pub(crate) is_explanation: bool,
     #[serde(skip)]
     pub(crate) kind: Cause,
+    /// When the logs first show the cause, which can be after the start of `when`.
+    #[serde(skip)]
+    pub(crate) cause_start: Option<Instant>,
     /// The kinds of timeline incidents that the finding accounts for.
     #[serde(skip)]
     pub(crate) explains: &'static [Kind],
@@ -81,7 +83,7 @@ impl LearnMore {
     }
 }
 
-/// When and how often a finding's evidence occurs in the logs.
+/// When and how often a finding's fault occurs in the logs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Occurrence {
     pub(crate) first: String,
@@ -134,7 +136,8 @@ pub(crate) struct FindingWriter<'a> {
 }
 
 impl FindingWriter<'_> {
-    pub(crate) fn render_finding(&self, (rule, detection): &RuleMatch<'_>) -> Finding {
+    pub(crate) fn render_finding(&self, rule_match: &RuleMatch<'_>) -> Finding {
+        let (rule, detection) = rule_match;
         let default_title = match rule.plural_title {
             Some(plural_title) if detection.monitors.len() > 1 => plural_title,
             _ => rule.title,
@@ -150,7 +153,8 @@ impl FindingWriter<'_> {
             monitors: named_monitors.map(str::to_owned).collect(),
             title: self.fill_phrase(detection.title.unwrap_or(default_title), detection),
             likely: self.likely_text(rule, detection),
-            when: self.occurrence(detection),
+            when: occurrence::find(self.cluster, rule_match, self.options),
+            cause_start: occurrence::cause_start(self.cluster, rule_match),
             evidence: self.quotes(&detection.evidence),
             next: self.render_steps(detection.steps.unwrap_or(rule.steps), &detection.monitors, &detection.peers),
             learn_more: rule.learn_more.map(|(story, lesson)| LearnMore { story: story.into(), lesson: lesson.into() }),
@@ -207,47 +211,6 @@ impl FindingWriter<'_> {
             line: (source.line > 0).then_some(source.line),
             text: text.to_owned(),
             count: if matches!(observation.fact, Fact::Message(..)) { observation.count } else { 1 },
-        }
-    }
-
-    /// Returns when and how often a finding occurred, based on its strongest timestamped evidence and all other
-    /// evidence of the same kind.
-    fn occurrence(&self, detection: &Detection<'_>) -> Option<Occurrence> {
-        let strongest = detection.evidence.iter().find(|observation| observation.period.is_some())?;
-        let similar_evidence = || detection.evidence.iter().filter(|other| is_same_kind(&strongest.fact, &other.fact));
-
-        let mut period = similar_evidence().filter_map(|observation| observation.period).reduce(Period::union)?;
-        // For a single election, report only the time at which it ended.
-        if matches!(strongest.fact, Fact::Election(_)) && similar_evidence().count() == 1 {
-            period = Period::at(period.last);
-        }
-
-        // Incidents are separate events, but several log lines can report the same event.
-        let counts = similar_evidence().map(|observation| observation.count);
-        let count = if matches!(strongest.fact, Fact::Incident(_)) { counts.sum() } else { counts.max()? };
-        Some(self.describe_occurrence(period, count))
-    }
-
-    fn describe_occurrence(&self, period: Period, count: u32) -> Occurrence {
-        let from = period.first.in_zone(self.options.zone);
-        let to = period.last.in_zone(self.options.zone);
-        let interval_us = mean_interval_us(period, count);
-        let text: LocalizedText = if from == to {
-            Phrase::verbatim("{from}").into()
-        } else if let Some(interval_us) = interval_us {
-            let span = format_duration(interval_us as f64 / 1e6);
-            Phrase::ReportRepeated.with("count", u64::from(count)).with("span", span)
-        } else {
-            Phrase::ReportPeriod.into()
-        };
-
-        Occurrence {
-            first: period.first.to_string(),
-            last: period.last.to_string(),
-            count,
-            period_ms: interval_us.map(|interval_us| interval_us.unsigned_abs() / 1_000),
-            text: text.with("from", from).with("to", to).text(self.options.lang),
-            span: TimeBounds { from: period.first, to: period.last },
         }
     }
 
@@ -349,22 +312,6 @@ fn is_duplicate(quote: &Quote, observation: &Observation, existing: &Quote) -> b
         // One line of health output can hold several checks, and each is quoted separately.
         has_same_location && quote.line.is_some() && !observation.is_message(Message::ClusterCheck)
     }
-}
-
-fn is_same_kind(a: &Fact, b: &Fact) -> bool {
-    match (a, b) {
-        (Fact::Message(a, _), Fact::Message(b, _)) => a == b,
-        _ => discriminant(a) == discriminant(b),
-    }
-}
-
-/// The mean time between `count` occurrences, if there are at least three and the mean is at least a second.
-fn mean_interval_us(period: Period, count: u32) -> Option<i64> {
-    if count <= 2 {
-        return None;
-    }
-    let mean_us = period.duration_us() / i64::from(count - 1);
-    (mean_us >= 1_000_000).then_some(mean_us)
 }
 
 pub(crate) fn render_step<'a>(

@@ -9,6 +9,7 @@ mod failure;
 pub(crate) mod finding;
 mod monitor;
 pub(crate) mod observed;
+mod occurrence;
 mod options;
 pub(crate) mod quorum;
 pub(crate) mod risk;

@@ -248,7 +248,11 @@ fn detect_crash_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Op
     let mut evidence = crash_loop_evidence(monitor);
     evidence.retain(is_recent);
     evidence.extend(monitor.current_messages(&[Message::RestartLoop]));
-    let detection = Detection::for_monitor(monitor, Observed, evidence)?.with_evidence(monitor.last_errors());
+    let mut detection = Detection::for_monitor(monitor, Observed, evidence)?.with_evidence(monitor.last_errors());
+    // The first start precedes the first crash.
+    if detection.fault_lines.iter().any(|line| line.is_message(Message::Crashed) || line.is_message(Message::Exited)) {
+        detection.fault_lines.retain(|line| !line.is_message(Message::Started));
+    }
 
     if monitor.messages(&[Message::Crashed]).iter().any(is_recent) {
         return Some(CrashReport::from_monitor(monitor).explain(detection, Phrase::CrashLoopBecause));
@@ -278,7 +282,9 @@ fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     {
         evidence.push(line);
     }
-    if let Some(detection) = Detection::for_monitor(monitor, Observed, evidence) {
+    if let Some(mut detection) = Detection::for_monitor(monitor, Observed, evidence) {
+        // The health check is logged for two weeks after the crash.
+        detection.fault_lines.retain(|line| !line.is_message(Message::RecentCrash));
         return Some(report.describe(detection, Phrase::CrashedBecause));
     }
 

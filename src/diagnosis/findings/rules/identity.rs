@@ -235,9 +235,10 @@ impl MismatchDetector {
 
         let (names, primary_evidence) =
             detections.iter().map(|detection| (detection.monitors[0], detection.evidence[0])).unzip();
+        let fault_lines = detections.iter().flat_map(|detection| detection.fault_lines.clone()).collect();
         let other_evidence = detections.into_iter().flat_map(|detection| detection.evidence.into_iter().skip(1));
         let merged = Detection::new(names, confidence, primary_evidence).with_evidence(other_evidence);
-        Some(merged.with_title(title).with_likely_cause(self.likely_cause))
+        Some(merged.dated_by(fault_lines).with_title(title).with_likely_cause(self.likely_cause))
     }
 }
 

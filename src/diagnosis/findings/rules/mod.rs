@@ -24,9 +24,9 @@ use monscope_core::input::instant::Instant;
 use monscope_core::text::{Arg, Lang, LocalizedText, Phrase};
 use serde::{Deserialize, Serialize};
 
-use super::Cause;
 use super::cluster::Cluster;
 use super::monitor::Monitor;
+use super::{Cause, occurrence};
 use crate::evidence::logs::Kind;
 use crate::evidence::observation::{Message, Observation};
 pub(crate) use steps::{COLLECT_CLUSTER_STATUS, COLLECTION_STEPS, Step, StepCondition, StepScope, step_for_incident};
@@ -218,6 +218,8 @@ pub(crate) struct Detection<'a> {
     pub(crate) confidence: Confidence,
     /// The supporting observations, strongest first.
     pub(crate) evidence: Vec<&'a Observation>,
+    /// The observations that show the fault itself, and so date it. By default, those that it was detected from.
+    pub(crate) fault_lines: Vec<&'a Observation>,
     pub(crate) template_args: Vec<(&'static str, Arg)>,
     /// When the monitor was last seen. Fills the `{time}` placeholder, in the report's time zone.
     pub(crate) last_seen: Option<Instant>,
@@ -239,6 +241,7 @@ impl<'a> Detection<'a> {
             monitors,
             peers: Vec::new(),
             confidence,
+            fault_lines: evidence.clone(),
             evidence,
             template_args: Vec::new(),
             last_seen: None,
@@ -261,9 +264,14 @@ impl<'a> Detection<'a> {
         self
     }
 
+    /// Adds context, which is quoted but does not date the fault.
     fn with_evidence(mut self, evidence: impl IntoIterator<Item = &'a Observation>) -> Self {
         self.evidence.extend(evidence);
         self
+    }
+
+    fn dated_by(self, fault_lines: Vec<&'a Observation>) -> Self {
+        Self { fault_lines, ..self }
     }
 
     fn with_title(self, title: Phrase) -> Self {
@@ -310,6 +318,7 @@ impl<'a> Detection<'a> {
             self.evidence.insert(index, strongest);
         }
         self.evidence.extend(evidence);
+        self.fault_lines.extend(other.fault_lines);
         self.monitors.extend(other.monitors);
     }
 }
@@ -385,6 +394,7 @@ pub(crate) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<RuleMatch<'a>> {
     }
 
     remaining::cite_symptoms(cluster, &mut matches);
+    occurrence::cite_first_exits(cluster, &mut matches);
     matches.sort_by_key(|(rule, detection)| (detection.severity(rule), rule.role != FindingRole::HealthCheck));
     matches
 }

@@ -259,6 +259,7 @@ fn link_from_storm<'a>(cluster: &Cluster<'a>) -> Option<Detection<'a>> {
     let [monitor] = excluded_monitors[..] else { return None };
 
     let detection = link_detection([leader, monitor.name], Possible, vec![last_victory])
+        .dated_by(storm_elections.clone())
         .with_evidence(monitor.last_message(&[Message::LeaseTimeout]))
         .with_evidence(monitor.state().map(|(state_evidence, _)| state_evidence));
     Some(detection)
@@ -308,7 +309,7 @@ fn detect_mtu<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<De
     if !is_first_election || lacks_peers || monitor.out_of_quorum_state().is_none() {
         return None;
     }
-    Detection::for_monitor(monitor, Possible, vec![electing_line, start_line])
+    Some(Detection::for_monitor(monitor, Possible, vec![electing_line])?.with_evidence([start_line]))
 }
 
 /// Detects a monitor that has stopped taking part in elections, as after `quorum exit`. Its state is `electing`, but
@@ -325,7 +326,7 @@ fn detect_left_election<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     if !has_older_epoch || is_repeating_rounds {
         return None;
     }
-    Detection::for_monitor(monitor, Possible, vec![observation, quorum.observation])
+    Some(Detection::for_monitor(monitor, Possible, vec![observation])?.with_evidence([quorum.observation]))
 }
 
 /// Detects an outdated monmap. Epoch 0 is ignored, because it is the initial monmap of a new store.
@@ -350,10 +351,11 @@ fn detect_cut_off<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, state: S
         return None;
     }
 
+    let lease_timeouts = monitor.current_messages(&[Message::LeaseTimeout]);
     let detection = Detection::for_monitor(monitor, Possible, vec![observation])?
-        .with_evidence(monitor.current_messages(&[Message::LeaseTimeout]))
+        .with_evidence(lease_timeouts.clone())
         .with_evidence(cluster.quorum().map(|quorum| quorum.observation));
-    Some(detection)
+    Some(if observation.period.is_some() { detection } else { detection.dated_by(lease_timeouts) })
 }
 
 fn detect_partition<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

@@ -17,6 +17,7 @@ use crate::evidence::observation::{Fact, Message, Observation};
 use crate::findings::cluster::Cluster;
 use crate::findings::failure::FailureKind;
 use crate::findings::monitor::{Monitor, latest};
+use crate::findings::occurrence::last_working_time;
 use crate::findings::wording::names;
 use crate::findings::{Cause, QuorumState};
 use crate::shell::Command::{ClusterStatus, ProcessState, Restart, ServiceStatus, TestPorts};
@@ -285,6 +286,12 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
     evidence.extend(monitor.messages(&[Message::OutOfQuorum]));
     evidence.extend(departure);
     let mut detection = Detection::for_monitor(monitor, Possible, evidence)?;
+    // The elections and health checks that follow a departure can be much later.
+    if let Some(last_departure) = monitor.find_latest(is_departure)
+        && last_departure.at() >= last_working_time(monitor)
+    {
+        detection = detection.dated_by(vec![last_departure]);
+    }
 
     if let Some(process) = monitor.find_latest(|fact| *fact == Fact::Process { is_running: true }) {
         detection = detection.with_title(Phrase::AbsentRunning).with_evidence([process]);
@@ -300,6 +307,10 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
     Some(detection)
 }
 
+const fn is_departure(fact: &Fact) -> bool {
+    matches!(fact, Fact::Incident(Kind::Stop | Kind::Lost))
+}
+
 /// Returns the incident in which the monitor stopped or was lost, unless it has returned or is already reported. Used
 /// as evidence when there is no quorum that shows who is missing.
 fn unreported_departure<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<&'a Observation> {
@@ -309,7 +320,7 @@ fn unreported_departure<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
         return None;
     }
 
-    let departure = monitor.find_latest(|fact| matches!(fact, Fact::Incident(Kind::Stop | Kind::Lost)))?;
+    let departure = monitor.find_latest(is_departure)?;
     let has_returned = monitor.state().is_some_and(|(state_evidence, _)| !departure.is_after(state_evidence))
         || monitor.last_joined_election.is_some_and(|election| !departure.is_after(election));
     if has_returned { None } else { Some(departure) }
@@ -351,7 +362,8 @@ fn detect_disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     let mut conflicts = context.cluster.verdict.conflicts.iter().filter(|conflict| conflict.is_member_failure());
     if let Some(conflict) = conflicts.find(|conflict| conflict.disputed_monitor == Some(monitor.name)) {
         let [status, failure] = conflict.sides;
-        return Detection::for_monitor(monitor, Possible, vec![failure, status]).map(with_container_steps);
+        let detection = Detection::for_monitor(monitor, Possible, vec![failure])?;
+        return Some(with_container_steps(detection.with_evidence([status])));
     }
 
     let quorum = context.cluster.quorum().filter(|quorum| quorum.contains(monitor.name))?;

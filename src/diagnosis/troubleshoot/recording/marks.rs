@@ -134,13 +134,19 @@ pub(super) fn add_marks(recording: &mut Recording, finding: &Finding, lang: Lang
 fn active_spans(recording: &Recording, finding: &Finding, mark: &FindingMark) -> Vec<Range<u64>> {
     let logs_end_us = recording.latest_state_start_us().unwrap_or(recording.end_us);
     let (first_seen_us, last_seen_us) = match &finding.when {
+        // An interruption began at some point in its span, and the timeline draws it from the end of that span.
+        Some(when) if finding.kind == Cause::Interruption => {
+            let start_us = time_of(recording, when.span.to).as_micros();
+            (start_us, start_us)
+        }
         Some(when) => (time_of(recording, when.span.from).as_micros(), time_of(recording, when.span.to).as_micros()),
         None => (logs_end_us, logs_end_us),
     };
 
     let span = match MarkLifetime::from_finding(finding) {
         MarkLifetime::Ongoing => {
-            let start_us = first_seen_us.max(last_healthy_until_us(recording, finding, mark)).min(logs_end_us);
+            let cause_start_us = finding.cause_start.map_or(first_seen_us, |at| time_of(recording, at).as_micros());
+            let start_us = cause_start_us.max(last_healthy_until_us(recording, finding, mark)).min(logs_end_us);
             start_us..u64::MAX
         }
         MarkLifetime::WhileLogged if last_seen_us + MAX_WARNING_INTERVAL_US >= logs_end_us => first_seen_us..u64::MAX,
