@@ -158,3 +158,22 @@ fn placeholder_names_do_not_hide_a_real_address_or_site() {
         assert_eq!(has_real_names(&scenario.without_names(), false), Some(false), "{setting}");
     }
 }
+
+#[test]
+fn the_note_about_addresses_agrees_with_the_link() {
+    let status = "  cluster:\n    id: f\n  services:\n    mon: 3 daemons, quorum a,b (age 5m), out of quorum: c\n";
+    let foreign_answer = r#"{"name": "c", "rank": 0, "state": "probing", "election_epoch": 0, "quorum": [],
+        "monmap": {"epoch": 0, "fsid": "g", "mons": [{"rank": 0, "name": "c", "addr": "172.22.8.13:6789/0"}]}}"#;
+    for (files, has_real_address) in [
+        (pasted(status), false),
+        (load("inputs/disk-fills"), true),
+        (pasted(&format!("{status}{foreign_answer}")), true),
+    ] {
+        let case = build_case(&files).named;
+        let link = share(&parse(&case.scenario.expect("a scenario")).expect("a scenario"), None).text;
+        let notes = case.assumptions.join(" ");
+        assert_eq!(link.contains("172.22.8.13"), has_real_address, "{link}");
+        assert_eq!(notes.contains("addresses of only some monitors"), has_real_address, "{notes}");
+        assert_eq!(notes.contains("uses placeholder addresses"), !has_real_address, "{notes}");
+    }
+}

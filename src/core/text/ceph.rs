@@ -35,6 +35,8 @@ phrases! {
     PrintedGuessed = "`{command}` does not show the election strategy, so `classic` is assumed.",
     PrintedReleaseAssumed = "The cluster's `min_mon_release` is unknown, so {release} is assumed.",
     PrintedNoAddresses = "`{command}` does not show addresses, so the simulation uses placeholder addresses.",
+    PrintedSomeAddresses = "The input shows the addresses of only some monitors. The simulation includes those, and \
+        uses placeholders for the others.",
     PrintedRanksGuessed = "The simulation assumes that ranks are in address order and that all monitors are running.",
     PrintedNewest = "The input contains {count} monmaps; only the latest (epoch {epoch}) is used.",
     PrintedCutOff = "this output is incomplete and does not show the quorum; paste the complete output of `ceph daemon \

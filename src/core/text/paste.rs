@@ -48,7 +48,7 @@ phrases! {
     GivenLed = "In your cluster, {led} won the election because of the connection scores, which are not included in \
         the input. In the simulation, the leader is {leads}.",
     GivenUnplaced = "Monitors that have never joined the cluster have no address yet, so the simulation uses \
-        placeholder addresses.",
+        placeholder addresses for them.",
     GivenHidden = "Addresses that could not be parsed were replaced with placeholders.",
     GivenUnnamed = "If the input does not give a monitor's name, its rank is used as the name.",
     GivenQuorum = "The input does not show which monitors are in the quorum, so the simulated quorum may differ from \

@@ -1,9 +1,11 @@
 //! Converts the monitors that a command listed into a scenario in which all are running.
 
+use super::ObservedCluster;
 use crate::mon::{Edition, MonId, Release};
 use crate::scenario::{Origin, RankOrder, ReportedLeader, Scenario, limits, rank_order};
 use crate::sim::{MonSpec, Session};
 use crate::status_import::Listing;
+use crate::status_import::observation::Monmap;
 use crate::text::Phrase;
 
 pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
@@ -56,6 +58,17 @@ pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
         scenario.import_remarks.push(Phrase::PrintedNoTiebreaker.into());
     }
     scenario
+}
+
+/// Replaces the remark that the addresses are placeholders if some are real, because a shared link then has them.
+/// `monmap` is the scenario's monmap, without placeholder addresses.
+pub(super) fn correct_address_remark(cluster: &ObservedCluster<'_>, monmap: &Monmap, scenario: &mut Scenario) {
+    let answered_members = cluster.answers().flat_map(|answer| &answer.monmap.members);
+    let has_real_address = monmap.members.iter().chain(answered_members).any(|member| member.address.is_some());
+    let remark = scenario.import_remarks.iter_mut().find(|remark| remark.contains(Phrase::PrintedNoAddresses));
+    if has_real_address && let Some(remark) = remark {
+        *remark = Phrase::PrintedSomeAddresses.into();
+    }
 }
 
 pub(super) fn find_monitor(scenario: &Scenario, name: &str) -> Option<MonId> {

@@ -59,6 +59,7 @@ pub(crate) fn derive_scenario(
     cluster.set_releases(&mut scenario);
     cluster.fill_in_min_release(logged_release, &mut scenario);
     answers::apply_mon_statuses(&cluster, &listed_monmap, &mut scenario);
+    members::correct_address_remark(&cluster, &listed_monmap, &mut scenario);
     Some(scenario)
 }
 
