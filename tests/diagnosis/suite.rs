@@ -35,6 +35,7 @@ mod sources;
 mod sync_loop;
 mod times;
 mod tools;
+mod units;
 mod unread;
 
 use std::fs;

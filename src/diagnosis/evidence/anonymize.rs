@@ -163,6 +163,9 @@ impl Evidence {
         for observation in &mut self.observations {
             anonymizer.anonymize(observation);
         }
+        for fsid in &mut self.unit_fsids {
+            anonymizer.fsids.replace_fsid(fsid);
+        }
 
         self.remove_excerpts();
         for (index, name) in self.files.iter_mut().enumerate() {

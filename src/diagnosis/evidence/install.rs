@@ -1,5 +1,7 @@
 //! Detects how Ceph was installed, from prompts, paths and unit names.
 
+use monscope_core::scenario::is_uuid;
+
 use crate::shell::{Install, Method};
 
 /// Strings that indicate each installation method. The first match wins: a Rook toolbox, for example, also shows paths
@@ -50,6 +52,15 @@ pub(super) fn is_container_line(line: &str) -> bool {
     };
     line.strip_prefix("debug ")
         .is_some_and(|rest| rest.trim_start().starts_with(|c: char| c.is_ascii_digit() || c == '-'))
+}
+
+/// Adds the fsid in a unit name such as `ceph-FSID@mon.a.service`. Two are enough to show that it is ambiguous.
+pub(super) fn detect_unit_fsid(line: &str, fsids: &mut Vec<String>) {
+    let Some((unit, _)) = line.split_once("@mon.") else { return };
+    let Some((_, fsid)) = unit.rsplit_once("ceph-") else { return };
+    if is_uuid(fsid) && fsids.len() < 2 && fsids.iter().all(|known| known != fsid) {
+        fsids.push(fsid.to_owned());
+    }
 }
 
 fn find_namespace(text: &str) -> Option<&str> {

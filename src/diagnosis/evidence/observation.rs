@@ -26,6 +26,8 @@ pub struct Evidence {
     pub(crate) files: Vec<String>,
     /// The named monitors whose rank is unknown. Each may also appear as a rank placeholder.
     pub(crate) unranked_monitors: Vec<String>,
+    /// The distinct fsids in the names of cephadm's monitor units.
+    pub(crate) unit_fsids: Vec<String>,
     /// Whether any input file is a systemd journal.
     pub(crate) has_journal: bool,
     /// Whether the logs have entries, but none in the period that was asked for.
@@ -61,6 +63,11 @@ impl Evidence {
     /// Whether the input has a log message from Ceph or a host, with or without a timestamp.
     pub fn has_log_messages(&self) -> bool {
         self.observations.iter().any(|observation| matches!(observation.fact, Fact::Message(..) | Fact::State(_)))
+    }
+
+    /// Returns the fsid in the names of the monitors' units, unless a host has units of several clusters.
+    pub(crate) fn unit_fsid(&self) -> Option<&str> {
+        if let [fsid] = &self.unit_fsids[..] { Some(fsid) } else { None }
     }
 
     /// Returns the text to quote for `source`.

@@ -205,11 +205,22 @@ impl<'a> Cluster<'a> {
             .any(|observation| observation.fact == Fact::StretchMode || observation.is_message(Message::NoLocation))
     }
 
+    /// Returns the cluster's fsid. The chosen monmap may lack it, as those in logs and health checks do.
     pub(crate) fn fsid(&self) -> Option<&'a str> {
-        if let Some(fsid) = self.monmap.and_then(|monmap| monmap.fsid.as_deref()) {
-            return Some(fsid);
-        }
-        latest(self.observations.iter().filter(|observation| observation.is_message(Message::Fsid)))?.value()
+        let fsid_of = |observation: &'a Observation| observation.monmap()?.fsid.as_deref();
+        let outputs = || self.observations.iter().filter(|observation| fsid_of(observation).is_some());
+
+        let largest_quorum =
+            outputs().filter(|output| output.quorum().is_some()).max_by_key(|output| output.monitors.len());
+        let startup_line = latest(self.observations.iter().filter(|observation| observation.is_message(Message::Fsid)));
+        // The most reliable sources come first: a single monitor may have been created with the wrong fsid.
+        let candidates = [
+            self.monmap.and_then(|monmap| monmap.fsid.as_deref()),
+            largest_quorum.and_then(fsid_of),
+            startup_line.and_then(Observation::value),
+            outputs().find_map(fsid_of),
+        ];
+        candidates.into_iter().flatten().next()
     }
 
     /// The lines of status output that give the overall health, such as `HEALTH_WARN`.

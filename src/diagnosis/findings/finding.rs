@@ -261,7 +261,8 @@ impl FindingWriter<'_> {
 
     fn render(&self, step: &Step, monitors: &[&str], peers: &[&str]) -> NextStep {
         let address_of = |name: &str| self.cluster.address(name);
-        render_step(step, monitors, peers, self.cluster.fsid(), &address_of, self.options)
+        let fsid = self.cluster.fsid().or(self.evidence.unit_fsid());
+        render_step(step, monitors, peers, fsid, &address_of, self.options)
     }
 
     fn has_step_output(&self, step: &Step, name: &str) -> bool {

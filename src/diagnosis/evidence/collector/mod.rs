@@ -186,6 +186,7 @@ impl Collector {
     /// Notes what a line shows about how Ceph was installed, and where it logs.
     fn detect_environment(&mut self, line: &str) {
         install::detect(line, &mut self.evidence.install);
+        install::detect_unit_fsid(line, &mut self.evidence.unit_fsids);
         self.has_container_log |= install::is_container_line(line);
         self.evidence.has_journal |= line.contains(" ceph-mon[") || line.contains(" systemd[1]: ");
     }
