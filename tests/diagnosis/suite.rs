@@ -26,6 +26,7 @@ mod order;
 mod page;
 mod peers;
 mod process_lists;
+mod quotations;
 mod ranks;
 mod risks;
 mod safety;

@@ -9,6 +9,7 @@ use monscope_core::status_import::observation::{self as status, Answer, Monmap, 
 
 use super::detail::{CrashKind, Detail, SlowOps};
 use super::logs::Kind;
+use super::logs::parse::quotations::whole_quotation;
 use super::timeline::ClusterChange;
 use crate::shell::Install;
 
@@ -73,7 +74,7 @@ impl Evidence {
     /// Returns the text to quote for `source`.
     pub(crate) fn quoted_text<'a>(&self, source: &'a Source) -> &'a str {
         let text = source.text.quotation();
-        if self.is_anonymized || text.is_empty() { source.summary.trim() } else { text }
+        if self.is_anonymized || text.is_empty() { whole_quotation(source.summary) } else { text }
     }
 
     /// Replaces the text of each excerpt with a number.

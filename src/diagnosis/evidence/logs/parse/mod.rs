@@ -22,6 +22,7 @@ pub(crate) mod names;
 pub(crate) mod origin;
 pub(crate) mod parser;
 mod pattern;
+pub(crate) mod quotations;
 mod record;
 mod recorder;
 pub(super) mod roles;
