@@ -45,6 +45,13 @@ fn a_log_that_ends_out_of_quorum_is_a_finding_that_names_the_state() {
             let report = diagnose_files(&files);
             assert_eq!(faults_in(&report), ["log_ends_out_of_quorum a"], "{entries:?}");
             assert_eq!(report.findings[0].title, format!("the log of mon.a ends {title}"));
+
+            let first_absence = entries.iter().find(|(_, message)| *message != VICTORY).expect("an entry");
+            let when = serde_json::to_value(&report.findings[0].when).expect("JSON");
+            assert!(
+                when["first"].as_str().is_some_and(|first| log(&[*first_absence]).starts_with(&first[..19])),
+                "{when}"
+            );
         }
     }
 }

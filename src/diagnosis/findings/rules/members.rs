@@ -46,14 +46,14 @@ fn detect_final_absence<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
         return None;
     }
 
-    let detection = Detection::for_monitor(monitor, Observed, vec![line])?.with("state", state.name());
-    if state != State::Electing {
-        return Some(detection);
+    let mut evidence = vec![line];
+    let mut title = Phrase::LogEndsInState;
+    if state == State::Electing {
+        evidence.extend(monitor.long_election(line, observations));
+        let has_repeated = line.has_detail(&Detail::RepeatedRound);
+        title = if has_repeated { Phrase::LogEndsInRepeatedRounds } else { Phrase::LogEndsInLongElection };
     }
-
-    let has_repeated = line.has_detail(&Detail::RepeatedRound);
-    let title = if has_repeated { Phrase::LogEndsInRepeatedRounds } else { Phrase::LogEndsInLongElection };
-    Some(detection.with_title(title).with_evidence(monitor.long_election(line, observations)))
+    Some(Detection::for_monitor(monitor, Observed, evidence)?.with_title(title).with("state", state.name()))
 }
 
 /// Detects a member that has been running for less time than the quorum has existed.
@@ -68,5 +68,5 @@ fn detect_restart<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     if !is_recent || !is_presumed_member(context, monitor) {
         return None;
     }
-    Detection::for_monitor(monitor, Possible, vec![row, quorum.observation])
+    Some(Detection::for_monitor(monitor, Possible, vec![row])?.with_evidence([quorum.observation]))
 }
