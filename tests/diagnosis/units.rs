@@ -2,7 +2,7 @@
 
 use monscope_core::text::Lang;
 use monscope_diagnosis::findings::Options;
-use monscope_diagnosis::report::diagnose;
+use monscope_diagnosis::report::{diagnose, full_reports};
 use monscope_diagnosis::shell::Method;
 
 use super::{File, commands, load, pasted, read};
@@ -45,4 +45,14 @@ fn the_fsid_is_not_guessed_from_units_of_two_clusters() {
     let leftover_unit = pasted("ceph-11111111-2222-3333-4444-555555555555@mon.n1.service  loaded  inactive  dead");
     let commands = cephadm_commands(&[load_case(&["journal.txt"]), leftover_unit].concat(), false);
     assert!(commands.contains("ceph-FSID@mon.n1"), "{commands}");
+}
+
+#[test]
+fn the_commands_for_events_have_the_fsid_too() {
+    let unit = pasted(&format!("ceph-{FSID}@mon.a.service  loaded  active  running"));
+    let input = read(&[load("faults/leader-killed/ceph-mon.b.log.gz"), unit].concat());
+    let options = Options::new(&input.evidence, Lang::En);
+    let [report] = full_reports(&input, &options, [Method::Cephadm]);
+    let lines: String = report.log_lines(&input.run, &options).collect();
+    assert!(lines.contains(FSID) && !lines.contains("FSID"), "{lines}");
 }

@@ -259,10 +259,13 @@ impl FindingWriter<'_> {
         }
     }
 
+    pub(crate) fn fsid(&self) -> Option<&str> {
+        self.cluster.fsid().or(self.evidence.unit_fsid())
+    }
+
     fn render(&self, step: &Step, monitors: &[&str], peers: &[&str]) -> NextStep {
         let address_of = |name: &str| self.cluster.address(name);
-        let fsid = self.cluster.fsid().or(self.evidence.unit_fsid());
-        render_step(step, monitors, peers, fsid, &address_of, self.options)
+        render_step(step, monitors, peers, self.fsid(), &address_of, self.options)
     }
 
     fn has_step_output(&self, step: &Step, name: &str) -> bool {

@@ -48,6 +48,9 @@ pub struct Report {
     /// The summary of the elections, and then the incidents, the most serious first.
     #[serde(skip)]
     pub(crate) events: Vec<Event>,
+    /// The fsid to insert in the commands for events.
+    #[serde(skip)]
+    fsid: Option<String>,
     #[serde(skip)]
     pub(super) has_logs: bool,
     /// Whether the input shows a quorum of all monitors, and no fault was recognized in it.
@@ -122,6 +125,7 @@ fn assemble_report(matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Rep
         predictions: Vec::new(),
         notes: Vec::new(),
         events: Vec::new(),
+        fsid: writer.fsid().map(str::to_owned),
         has_logs: false,
         shows_no_fault,
     };

@@ -26,6 +26,7 @@ pub(crate) struct Event {
     pub(crate) text: String,
     /// The indices of the findings that report the same fault.
     pub(crate) explained_by: Vec<usize>,
+    fsid: Option<String>,
 }
 
 /// The part of a report that lists events.
@@ -60,7 +61,7 @@ impl Event {
     pub(crate) fn steps(&self, log_run: &Run, options: &Options) -> Vec<NextStep> {
         let Some(step) = step_for_incident(self.episode.kind) else { return Vec::new() };
         let address_of = |name: &str| log_run.monitors.iter().find(|monitor| monitor.name == name)?.address.as_deref();
-        vec![render_step(&step, &self.monitors(log_run), &[], None, &address_of, options)]
+        vec![render_step(&step, &self.monitors(log_run), &[], self.fsid.as_deref(), &address_of, options)]
     }
 }
 
@@ -85,7 +86,7 @@ impl Report {
             _ => describe(log_run, &episode),
         };
         let explained_by = explaining_findings(&episode, &self.findings, log_run);
-        Event { text: text.text(lang).trim_end().to_owned(), explained_by, episode }
+        Event { text: text.text(lang).trim_end().to_owned(), explained_by, episode, fsid: self.fsid.clone() }
     }
 
     /// Adds only the election summary to an anonymized report. The other events would reveal real monitor names.
@@ -96,7 +97,7 @@ impl Report {
         }
         if let Some(episode) = episodes.into_iter().next() {
             let text = sentences::describe_elections(log_run).text(lang).trim_end().to_owned();
-            self.events.push(Event { episode, text, explained_by: Vec::new() });
+            self.events.push(Event { episode, text, explained_by: Vec::new(), fsid: None });
         }
         self.has_logs = !log_run.is_empty();
     }
