@@ -153,7 +153,7 @@ fn line_endings_from_git_are_not_an_edit() {
 #[test]
 fn either_version_of_an_interrupted_upgrade_is_replaced() {
     let folder = Folder::new("embed .");
-    let record = fs::read_to_string(format!("{STORED_DIR}/embed-record-1/unreleased-interrupted.txt"));
+    let record = fs::read_to_string(format!("{STORED_DIR}/embed-record-1/bd42ae52-interrupted.txt"));
     folder.write(RECORD, &record.expect("a stored record"));
     folder.write("course/topics.txt", "release 2\n");
     // This script bundles the fixture's files, whose list has changed since the record was stored.
