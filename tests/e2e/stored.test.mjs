@@ -3,11 +3,12 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { ROOT, fileUrl, openFile } from "./disk.mjs";
+import { ROOT, download, fileUrl, openFile } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { textBox } from "./states/editor.mjs";
 import { lessonOf } from "./states/lesson.mjs";
 import { practiceOf } from "./states/practice.mjs";
+import { reportOf } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
 const STORED = path.join(ROOT, "tests/stored");
@@ -42,7 +43,7 @@ async function visit(page, { address = "", local = {} }) {
 }
 
 /** Reloads a tab that was open during an upgrade. */
-async function reloadTab(page, { address, local = {}, session, entry = null }) {
+async function reloadTab(page, { address, local = {}, session, entry = null, earlier = [] }) {
   await visit(page, { address, local });
   // The page saves its state when it unloads, so the stored state has to replace that afterwards.
   await page.page.addInitScript(
@@ -50,9 +51,11 @@ async function reloadTab(page, { address, local = {}, session, entry = null }) {
       if (performance.getEntriesByType("navigation")[0]?.["type"] !== "reload") return;
       sessionStorage.clear();
       Object.assign(sessionStorage, tab.session);
-      history.replaceState(tab.entry, "", tab.address);
+      const [first, ...later] = tab.entries;
+      history.replaceState(first.entry, "", location.pathname + first.address);
+      for (const next of later) history.pushState(next.entry, "", location.pathname + next.address);
     },
-    { address, session, entry },
+    { session, entries: [...earlier, { address, entry }] },
   );
   await page.page.reload();
   await page.ready();
@@ -153,17 +156,44 @@ testFixture("link-1/18415e13-share-editor.txt", "keeps the author's comments and
   assert.equal(await textBox(page).inputValue(), text);
 });
 
+/** Checks that the stored story hides the epochs until its second note. */
+async function expectHiddenEpochs(page) {
+  const labels = page.region.locator(".board .mon");
+  await expectText(page, "Our opening");
+  await labels.getByText("mon.birch").first().waitFor();
+  assert.equal(await labels.getByText("epoch").count(), 0);
+
+  await lessonOf(page).button("Continue").click();
+  await expectText(page, "Our epochs");
+  await labels.getByText("epoch").first().waitFor();
+}
+
+testFixture("link-1/bd42ae52-share-hide.txt", "hides a detail until its note", async (page, address) => {
+  await page.open(address);
+  await expectHiddenEpochs(page);
+});
+
 // Exported web pages
 
-testFixture("web-page-1/182968db-quiz.html", "plays the actions of a wrong answer", async (page, html) => {
+/** Opens the content of an exported web page in the current application. */
+function openExported(page, html) {
   const [, parameters, scenario] = /data-start="([^"]*)">([^<]*)</.exec(html);
-  await page.open(`?speed=100#${parameters.replaceAll("&amp;", "&").replace("src=scenario.txt", `s=${scenario}`)}`);
+  return page.open(`?speed=100#${parameters.replaceAll("&amp;", "&").replace("src=scenario.txt", `s=${scenario}`)}`);
+}
+
+testFixture("web-page-1/182968db-quiz.html", "plays the actions of a wrong answer", async (page, html) => {
+  await openExported(page, html);
   await expectText(page, "Our opening: 100% = a+b </script>");
   await lessonOf(page).button("Continue").click();
   await lessonOf(page).button("mon.yew").click();
   await expectText(page, "Our reason");
   await expectText(page, "Our ending");
   await expectRun(page, { title: "Our quiz: 选举 & more", at_ms: 40_000, leader: "oak", down: ["yew"] });
+});
+
+testFixture("web-page-1/bd42ae52-hide.html", "hides a detail until its note", async (page, html) => {
+  await openExported(page, html);
+  await expectHiddenEpochs(page);
 });
 
 // Drafts
@@ -226,6 +256,18 @@ testFixture("progress-1/9ef0aef4-without-id.json", "the wrong first guess still 
   await expectText(page, "0 of 1 correct on the first try");
 });
 
+for (const name of ["bd42ae52-repeated-question.json", "bd42ae52-untitled.json"]) {
+  testFixture(`progress-1/${name}`, "two questions with one text keep their own guesses", async (page, stored) => {
+    await visit(page, stored);
+    // Both answers are correct now, but only the second was at the first try.
+    await lessonOf(page).button("mon.ash").click();
+    await expectText(page, "Our feedback");
+    await lessonOf(page).button(/^(Continue|Next question)/).click();
+    await lessonOf(page).button("mon.birch").click();
+    await expectText(page, "1 of 2 correct on the first try");
+  });
+}
+
 // The last run
 
 const FRIDAY_DRILL = { title: "Friday drill", at_ms: 40_000, leader: "b", down: ["a"] };
@@ -246,6 +288,41 @@ testFixture("last-run-1/9464ffa1-next-visit.json", "keeps its clock and its over
   await page.button("Your last run: Monday drill").click();
   await expectRun(page, { title: "Monday drill", at_ms: 40_000, leader: "b", down: ["a"] });
   await expectRun(page, { at_ms: 40_000, actions: ["boot", "clock", "kill"], overlays: ["leases"] });
+});
+
+testFixture("last-run-1/bd42ae52-history.json", "Back and Forward restore each entry", async (page, stored) => {
+  const friday = { title: "Friday drill", at_ms: 50_000, leader: "oak", down: ["yew"] };
+  await reloadTab(page, stored);
+  await expectRun(page, friday);
+  await page.region.getByRole("tab", { name: "Log", selected: true }).waitFor();
+  assert.equal(await page.region.getAttribute("data-theme"), "dark");
+
+  await page.page.goBack();
+  await expectRun(page, { title: "Monday drill", at_ms: 40_000, leader: "birch", down: ["ash"] });
+  await page.page.goBack();
+  await expectRun(page, { title: "Test cluster", at_ms: 30_000, leader: "a", down: ["b"] });
+
+  await page.page.goForward();
+  await page.page.goForward();
+  await expectRun(page, friday);
+});
+
+testFixture("last-run-1/bd42ae52-derived.json", "a simulation of logs stays private", async (page, stored) => {
+  await reloadTab(page, stored);
+  await page.page.goBack();
+  await expectRun(page, { title: "Simulation based on your logs (3 monitors)", at_ms: 0 });
+
+  // The Learn list is hiding the run. Sandbox would continue it, and save it in local storage, if it were not private.
+  await page.mode("Sandbox").click();
+  await page.monitor("a").waitFor();
+  assert.doesNotMatch(await page.page.evaluate(() => JSON.stringify(localStorage)), /oak0/);
+});
+
+testFixture("last-run-1/bd42ae52-preview.json", "a draft's preview keeps its own score", async (page, stored) => {
+  await reloadTab(page, stored);
+  await expectText(page, "0 of 1 correct on the first try");
+  await page.button("Back to editor").waitFor();
+  assert.equal(await page.page.evaluate(() => localStorage.getItem("monscope-guesses")), null);
 });
 
 const STORY_FILE = readText("last-run-1/c9def40e-story.txt");
@@ -317,6 +394,34 @@ testFixture("lesson-bookmark/2474ae1f-task.json", "has the task and the student'
   await page.expectMonitor("cedar", "down");
 });
 
+const SOLVED_TASK = "lesson-bookmark/bd42ae52-solved.json";
+
+/** Checks that the task is solved, and that its goal is checked at the time of the solution. */
+async function expectSolvedTask(page) {
+  await expectText(page, "Solved.");
+  await expectRun(page, { at_ms: 90_000, leader: "birch", down: ["ash"] });
+  const { text } = await download(page, () => page.export(/^Scenario/));
+  assert.match(text, /^expect at 72\.03609s leader birch serving$/m);
+}
+
+testFixture(SOLVED_TASK, "a tab keeps the solution and its time", async (page, stored) => {
+  await reloadTab(page, stored);
+  await expectSolvedTask(page);
+});
+
+testFixture(SOLVED_TASK, "the next visit keeps the solution and its time", async (page, { local }) => {
+  await visit(page, { local });
+  await page.button(/^Your last run/).click();
+  await expectSolvedTask(page);
+});
+
+testFixture("lesson-bookmark/bd42ae52-feedback.json", "opens before the next question", async (page, stored) => {
+  await reloadTab(page, stored);
+  await expectText(page, "Our feedback");
+  await lessonOf(page).heading(/You chose:? mon\.birch/).waitFor();
+  assert.equal(await lessonOf(page).button("mon.ash").count(), 0);
+});
+
 testFixture("practice-1/74ba0a94-exercise.json", "starts over", async (page, stored) => {
   await reloadTab(page, stored);
   await practiceOf(page).question.waitFor();
@@ -353,6 +458,16 @@ testFixture(CASE, "keeps its files and installation method", async (page, stored
 testFixture("case-1/18415e13-anonymize.json", "keeps the names hidden", async (page, { session }) => {
   await reloadTab(page, { ...CASE_TAB, session: { ...CASE_TAB.session, ...session } });
   assert.doesNotMatch(await reportText(page, "microceph.mon"), /\bash\b|birch|cedar/);
+});
+
+testFixture("case-1/bd42ae52-masked.json", "has the same quorum and findings", async (page, stored) => {
+  await reloadTab(page, stored);
+  // The files keep their names, which end with `.gz`, but their masked copies are not compressed.
+  const report = reportOf(page);
+  await report.getByRole("heading", { name: /^No quorum/, level: 2 }).waitFor();
+  const findings = report.getByRole("list", { name: "Findings" });
+  await findings.getByText("mon.b and mon.c are not running").waitFor();
+  await findings.getByText("mon.a logged errors").waitFor();
 });
 
 test("every fixture that the native test does not open has a test here", () => {

@@ -56,6 +56,10 @@ impl Folder {
     }
 }
 
+fn read_stored(name: &str) -> String {
+    fs::read_to_string(format!("{STORED_DIR}/embed-record-1/{name}")).expect("a stored file")
+}
+
 #[test]
 fn an_edited_course_stays_and_unchanged_files_are_upgraded() {
     let folder = Folder::new("embed .");
@@ -149,12 +153,24 @@ fn line_endings_from_git_are_not_an_edit() {
     assert_eq!(folder.read(LESSON), "release 2\n");
 }
 
+#[test]
+fn the_record_of_a_release_distinguishes_its_files_from_edited_ones() {
+    let folder = Folder::new("embed .");
+    fs::remove_dir_all(&folder.path).expect("a removable folder");
+    folder.write(RECORD, &read_stored("bd42ae52-complete.txt"));
+    folder.write("course/lessons.txt", &read_stored("bd42ae52-lessons.txt"));
+    folder.write("course/topics.txt", "edited");
+
+    folder.upgrade(2);
+    assert_eq!([folder.read("course/lessons.txt"), folder.read("course/topics.txt")], ["first\nsecond\n", "edited"]);
+    assert!(!folder.has("monscope-backup-1"));
+}
+
 /// The stored record is that of an upgrade from release 1 to 2 that was interrupted.
 #[test]
 fn either_version_of_an_interrupted_upgrade_is_replaced() {
     let folder = Folder::new("embed .");
-    let record = fs::read_to_string(format!("{STORED_DIR}/embed-record-1/bd42ae52-interrupted.txt"));
-    folder.write(RECORD, &record.expect("a stored record"));
+    folder.write(RECORD, &read_stored("bd42ae52-interrupted.txt"));
     folder.write("course/topics.txt", "release 2\n");
     // This script bundles the fixture's files, whose list has changed since the record was stored.
     folder.remove("monscope-offline-figure.js");
