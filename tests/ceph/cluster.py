@@ -140,12 +140,26 @@ def add_address(address: str) -> None:
     run(f"ip address replace {address}/32 dev lo label lo:ceph")
 
 
+def cut_link(first: str, second: str) -> None:
+    """Drops the packets between two monitors. Clients can still reach both."""
+    # The rule that delivers local packets comes first by default, and would bypass the others.
+    run("ip rule add priority 2 lookup local; ip rule delete priority 0", check=False)
+    for source, destination in ((first, second), (second, first)):
+        run(f"ip rule add priority 1 from {ADDRESSES[source]} to {ADDRESSES[destination]} blackhole")
+
+
+def restore_links() -> None:
+    run("ip rule flush priority 1")
+
+
 def write_config(addresses: dict[str, str]) -> None:
     lines = [
         "[global]",
         f"fsid = {FSID}",
         f"mon_host = {' '.join(addresses[name] for name in MONITORS)}",
         "auth_allow_insecure_global_id_reclaim = false",  # The default raises a health warning.
+        "[mon]",
+        "ms_bind_before_connect = true",  # Otherwise, a connection on loopback has its destination as its source.
     ]
     # The monitors share one interface, so each needs a network that matches only its own address.
     for name, address in addresses.items():
@@ -174,6 +188,7 @@ def reset_host() -> None:
     run("install -d -o ceph -g ceph -m 770 /run/ceph")
     run(f"install -d -o ceph -g ceph -m 3770 {LOGS}")
     run("ip address flush dev lo label lo:ceph")
+    restore_links()
 
 
 def kill_all() -> None:

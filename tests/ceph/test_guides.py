@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
+import os
 import re
+import signal
+import time
+from concurrent.futures import ThreadPoolExecutor
+from itertools import permutations
 
 import cluster
 import faults
@@ -20,7 +25,55 @@ FLAPPING = Guide("A monitor is flapping")
 CLOCK_SKEW = Guide("Clock skew")
 LOST = Guide("Most monitors are permanently lost")
 MAINTENANCE = Guide("Restart, upgrade, add or remove a monitor")
-RESTART, ADD, REMOVE, REMOVE_ONE_OF_TWO, STRETCH = 1, 2, 3, 4, 5
+CHECK, RESTART, ADD, REMOVE, REMOVE_ONE_OF_TWO, STRETCH = 1, 2, 3, 4, 5, 6
+# The steps of the check before a stop.
+UPGRADE, HEALTH, MAJORITY, LINKS, ASK_EACH = 1, 2, 3, 4, 5
+
+
+def passes(step: int, name: str, members: str) -> bool:
+    """Runs one step of the check before stopping a monitor, and judges its output as the guide says."""
+    commands = MAINTENANCE.step(step, CHECK)
+    if step == LINKS:
+        links = permutations(members.replace(name, ""), 2)
+        commands = [over_link(command, *link) for link in links for command in commands]
+        return all(run(command, check=False).status == 0 for command in commands)
+
+    results = [run(rename(command, {"c": name}), check=False) for command in commands]
+    if any(result.status != 0 for result in results):
+        return False
+
+    output = results[0].output
+    if step == UPGRADE:
+        return len(set(re.findall(r"ceph version \S+", output))) == 1
+    if step == HEALTH:
+        return "MON_" not in output
+    if step == MAJORITY:
+        listed = set(re.findall(r"^\d+: \S+ mon\.(\w+)", output, re.MULTILINE))
+        cannot_lead = ",".join(re.findall(r"^(?:disallowed_leaders|tiebreaker_mon) (\S+)", output, re.MULTILINE))
+        return len(listed) >= 3 and bool(listed - {name, *cannot_lead.split(",")})
+    return output.splitlines()[-1] == "PASS"
+
+
+def over_link(command: str, source: str, destination: str) -> str:
+    """The monitors share one host, so a source address stands in for running the command on another one."""
+    program, arguments = command.replace("10.0.0.2", cluster.ADDRESSES[destination]).split(" ", 1)
+    option = {"nc": "-s", "ping": "-I"}[program]
+    return f"{program} {option} {cluster.ADDRESSES[source]} {arguments}"
+
+
+def failed_steps(name: str, members: str = cluster.MONITORS) -> set[int]:
+    """Starts all steps at once. Otherwise, a step that times out would give Ceph time to notice a fault."""
+    steps = (UPGRADE, HEALTH, MAJORITY, LINKS, ASK_EACH)
+    with ThreadPoolExecutor(len(steps)) as pool:
+        outcomes = {step: pool.submit(passes, step, name, members) for step in steps}
+    return {step for step, outcome in outcomes.items() if not outcome.result()}
+
+
+def wait_for_check(name: str, members: str = cluster.MONITORS, failing: set[int] | None = None) -> None:
+    """Repeats the check until exactly these steps fail. Health checks lag behind the quorum."""
+    expected = failing or set()
+    description = f"the check for mon.{name} to " + (f"fail only at {expected}" if expected else "pass")
+    cluster.wait_until(lambda: failed_steps(name, members) == expected, description)
 
 
 class GuideTest(cluster.ClusterTest):
@@ -115,6 +168,7 @@ class OneMonitorOutside(GuideTest):
         self.follow([scrub])
         # The results reach the cluster log after the command returns. The first one is from `diverge_store`.
         cluster.wait_until(lambda: self.follow([list_errors]).count("mon.2 ScrubResult") > 1, "the second result")
+        wait_for_check("c")
         self.rebuild_store()
         start = len(cluster.log("a").read_bytes())
         run("ceph mon scrub")
@@ -188,12 +242,72 @@ class MostMonitorsLost(GuideTest):
         self.assertIn("committed-before-the-loss", run("ceph config-key get test/data").output)
 
 
+class CheckBeforeStop(GuideTest):
+    def setUp(self) -> None:
+        super().setUp()
+        wait_for_check("c")
+
+    def assert_refused_after_2_s(self) -> None:
+        """At that time, `ceph -s` and `ok-to-stop` have usually not noticed the fault."""
+        time.sleep(2)
+        self.assertIn(ASK_EACH, failed_steps("c"), cluster.describe())
+
+    def test_refuses_2_s_after_a_peon_is_killed(self) -> None:
+        cluster.kill("b")
+        self.assert_refused_after_2_s()
+        cluster.start("b")
+        wait_for_check("c")
+
+    def test_refuses_2_s_after_the_leader_is_killed(self) -> None:
+        cluster.kill("a")
+        self.assert_refused_after_2_s()
+
+    def test_refuses_2_s_after_a_monitor_hangs(self) -> None:
+        os.kill(cluster.pid("b"), signal.SIGSTOP)
+        self.assert_refused_after_2_s()
+
+    def test_refuses_2_s_after_a_monitor_is_cut_off(self) -> None:
+        """mon.b still answers clients, and reports that it is a peon until its lease timeout fires."""
+        cluster.cut_link("a", "b")
+        cluster.cut_link("b", "c")
+        self.assert_refused_after_2_s()
+
+    def test_refuses_if_the_peons_cannot_reach_each_other(self) -> None:
+        """The quorum is complete and accepts updates, but would not form again without the leader."""
+        cluster.cut_link("b", "c")
+        wait_for_check("a", failing={LINKS})
+
+    def test_refuses_if_disk_space_is_low(self) -> None:
+        run("ceph daemon mon.c config set mon_data_avail_warn 100")
+        wait_for_check("c", failing={HEALTH})
+
+    def test_refuses_if_no_other_monitor_may_lead(self) -> None:
+        run("ceph mon set election_strategy disallow")
+        for name in "bc":
+            run(f"ceph mon add disallowed_leader {name}")
+        wait_for_check("c")
+        wait_for_check("a", failing={MAJORITY})
+
+
 class Maintenance(GuideTest):
+    def remove(self, members: str) -> None:
+        """Removes mon.c from a cluster with these members."""
+        remaining = members.replace("c", "")
+        self.follow(MAINTENANCE.step(1, REMOVE))
+        wait_for_check("c", members)
+        for step in (2, 3):
+            self.follow(MAINTENANCE.step(step, REMOVE))
+            self.assert_quorum(remaining)
+        self.assertEqual(cluster.monmap_names("a"), remaining)
+
     def test_restart_each_monitor(self) -> None:
+        self.assertIn("leader 0 a", self.follow(MAINTENANCE.block("Leave the leader")))
         for name in "cba":
             old_pid = cluster.pid(name)
-            for step in (1, 2, 3):
+            wait_for_check(name)
+            for step in (2, 3):
                 self.follow(MAINTENANCE.step(step, RESTART), c=name)
+            cluster.wait_until(lambda: passes(ASK_EACH, "c", "abc"), "the monitor to rejoin")
             self.assert_quorum("abc")
             self.assertNotEqual(cluster.pid(name), old_pid)
 
@@ -204,27 +318,30 @@ class Maintenance(GuideTest):
         self.assert_quorum("abcd")
         self.assertIn("quorum a,b,c,d", self.follow(MAINTENANCE.step(5, ADD)))
 
-        self.follow(MAINTENANCE.step(1, REMOVE))
-        self.follow(MAINTENANCE.step(2, REMOVE))
-        self.assert_quorum("abd")
-        self.follow(MAINTENANCE.step(3, REMOVE))
-        self.assert_quorum("abd")
-        self.assertEqual(cluster.monmap_names("a"), "abd")
+        self.remove("abcd")
+        wait_for_check("d", "abd")
 
-    def shrink_to_one(self, survivor: str, removed: str) -> None:
+    def test_remove_failed_monitor(self) -> None:
+        faults.hang()
+        self.assertIn("out of quorum: c", self.follow(MAINTENANCE.block("already out of quorum")))
         for step in (1, 2, 3):
             self.follow(MAINTENANCE.step(step, REMOVE))
-            self.assert_quorum("abc" if step == 1 else "ab")
-        # The usual procedure ends at its first step.
-        self.follow(MAINTENANCE.step(1, REMOVE), {"ok-to-stop": UNSAFE}, c=removed)
+        self.assert_quorum("ab")
+        self.assertEqual(cluster.monmap_names("a"), "ab")
 
-        self.assertIn("2 daemons, quorum a,b", self.follow(MAINTENANCE.step(1, REMOVE_ONE_OF_TWO), b=removed))
+    def shrink_to_one(self, survivor: str, removed: str) -> None:
+        self.remove("abc")
+        self.follow(MAINTENANCE.step(3, CHECK), {"ok-to-stop": UNSAFE}, c=removed)
+
+        self.follow(MAINTENANCE.step(1, REMOVE_ONE_OF_TWO), b=removed)
+        wait_for_check(removed, "ab", failing={MAJORITY})
         self.follow(MAINTENANCE.step(2, REMOVE_ONE_OF_TWO), b=removed)
         self.assertIn(f"1 daemons, quorum {survivor}", self.follow(MAINTENANCE.step(3, REMOVE_ONE_OF_TWO)))
         cluster.wait_for_exit(removed)
         self.follow(MAINTENANCE.step(4, REMOVE_ONE_OF_TWO), b=removed)
         self.assert_quorum(survivor)
         self.assertEqual(cluster.monmap_names(survivor), survivor)
+        self.follow(MAINTENANCE.step(3, CHECK), {"ok-to-stop": UNSAFE}, c=survivor)
 
     def test_remove_peon_of_two(self) -> None:
         self.shrink_to_one(survivor="a", removed="b")
@@ -246,9 +363,5 @@ class Maintenance(GuideTest):
         self.follow(MAINTENANCE.step(3, STRETCH))
         self.assert_quorum("abcd")
 
-        self.follow(MAINTENANCE.step(1, REMOVE))
-        self.follow(MAINTENANCE.step(2, REMOVE))
-        self.assert_quorum("abd")
-        self.follow(MAINTENANCE.step(3, REMOVE))
-        self.assert_quorum("abd")
-        self.assertEqual(cluster.monmap_names("a"), "abd")
+        self.remove("abcd")
+        wait_for_check("d", "abd")
