@@ -91,8 +91,10 @@ class Diagnosis(cluster.ClusterTest):
         cluster.wait_for_quorum("abc")
 
     def test_healthy(self) -> None:
-        findings = self.diagnose(quorum="abc")
-        self.assertEqual([finding for finding in findings if finding["severity"] != "note"], [])
+        self.assertEqual(self.diagnose(quorum="abc"), [])
+        report = self.folder.with_suffix(".json").read_text()
+        self.assertNotIn("restart_plan", json.loads(report))
+        self.assertNotRegex(report, r'"changes_cluster":\s*true')
 
     def test_leader_killed(self) -> None:
         faults.kill_leader()
