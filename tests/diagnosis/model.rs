@@ -16,11 +16,11 @@ fn import(text: &str) -> Scenario {
     input::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-fn wrap_anywhere(line: &str, width: usize) -> String {
+pub(super) fn wrap_anywhere(line: &str, width: usize) -> String {
     line.as_bytes().chunks(width).map(|it| String::from_utf8_lossy(it).trim_end().to_owned() + "\n").collect()
 }
 
-fn wrap_at_spaces(line: &str, width: usize) -> String {
+pub(super) fn wrap_at_spaces(line: &str, width: usize) -> String {
     let mut lines: Vec<String> = Vec::new();
     for word in line.split(' ') {
         match lines.last_mut().filter(|last| last.len() + word.len() < width) {

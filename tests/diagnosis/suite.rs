@@ -38,6 +38,7 @@ mod times;
 mod tools;
 mod units;
 mod unread;
+mod wrapped;
 
 use std::fs;
 use std::path::{Path, PathBuf};

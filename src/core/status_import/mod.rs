@@ -18,6 +18,7 @@ mod spans;
 mod summary;
 pub mod surroundings;
 pub(crate) mod whitespace;
+pub mod wrapping;
 mod xml;
 mod yaml;
 

@@ -89,6 +89,17 @@ impl StatusText {
         String::from_utf8_lossy_owned(std::mem::take(&mut self.text))
     }
 
+    /// Converts a line number in the file to the line number in the buffer. Returns `None` if the line was not kept.
+    pub(crate) fn buffer_line(&self, file_line: u64) -> Option<u64> {
+        let gap_count = self.line_map.partition_point(|(_, file_start)| *file_start <= file_line);
+        let buffer_line = match self.line_map[..gap_count].last() {
+            Some((text_start, file_start)) => text_start + (file_line - file_start),
+            None => file_line,
+        };
+        let is_kept = buffer_line <= self.line_count && self.file_line(buffer_line) == file_line;
+        is_kept.then_some(buffer_line)
+    }
+
     /// Converts a line number in the buffer to the line number in the file.
     pub(crate) fn file_line(&self, buffer_line: u64) -> u64 {
         let gap_count = self.line_map.partition_point(|(text_start, _)| *text_start <= buffer_line);

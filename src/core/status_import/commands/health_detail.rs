@@ -3,6 +3,7 @@
 use super::super::facts::new_observation;
 use super::super::refusal::with_next_step;
 use super::super::summary::{ListedMon, Summary};
+use super::super::wrapping::complete_name;
 use super::{LineCursor, ParseResult, ParsedOutput, text_field};
 use crate::scenario::syntax::{DocError, Node};
 use crate::status_import::observation::{Fact, Quorum};
@@ -22,9 +23,22 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     }
 
     let down_line = lines.current_line();
-    let (before_quorum, quorum) =
-        lines.lines_above(MAX_LINES).chain([down_line]).find_map(|line| line.split_once("down, quorum "))?;
+    let mut candidates = (lines.index.saturating_sub(MAX_LINES)..lines.index).rev().chain([lines.index]);
+    let (summary_index, (before_quorum, quorum)) =
+        candidates.find_map(|index| Some((index, lines.lines[index].split_once("down, quorum ")?)))?;
     let mut mons = parse_quorum(quorum)?;
+
+    // Lines between the summary and the details may have the rest of the last name.
+    let names: Vec<String> = mons.iter().map(|mon| mon.name.clone()).collect();
+    if summary_index + 1 < lines.index
+        && let Some((last_name, peers)) = names.split_last()
+    {
+        let Some(name) = complete_name(last_name, &lines.lines[summary_index..], peers) else {
+            return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
+        };
+        mons[peers.len()].name = name;
+    }
+
     mons.extend(lines.lines_ahead(MAX_LINES).iter().map_while(|line| parse_down_line(line)));
     if parse_mon_count(before_quorum).is_some_and(|mon_count| mon_count > mons.len()) {
         return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));

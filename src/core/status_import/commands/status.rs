@@ -2,115 +2,90 @@
 
 use super::super::age::parse_age_secs;
 use super::super::summary::{ListedMon, Summary};
+use super::super::wrapping::{self, read_names, remove_whitespace, strip_label};
 use super::{LineCursor, ParseResult, ParsedOutput, integer_field, parse_monmap, text_field};
 use crate::scenario::syntax::{DocError, Node, Number};
 use crate::status_import::listing::hint;
 use crate::text::Phrase;
 
-/// Parses `mon: 3 daemons, quorum a,b (age 2h) [leader: a], out of quorum: c`.
+/// Parses `mon: 3 daemons, quorum a,b (age 2h) [leader: a], out of quorum: c`, which may be wrapped.
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    let start = lines.current_line().find("mon: ")?;
-    let first_line = &lines.current_line()[start..];
-    let Some(mut summary) = parse_wrapped_line(first_line, &continuation_lines(lines)) else {
-        return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
+    let (_, first_line) = lines.current_line().split_once("mon: ")?;
+    let lines_below = &lines.lines_ahead(wrapping::MAX_LINES)[1..];
+    let own_line_count = lines_below.iter().take_while(|line| !line.contains("mon: ")).count();
+    let text = wrapping::join_lines(first_line, &lines_below[..own_line_count]);
+
+    // Without a count, the line may be a sentence.
+    let daemon_count: Option<usize> = text.split(' ').next()?.parse().ok();
+    let is_in_status = lines.lines_above(1).any(|line| line.ends_with("services:"));
+    let is_complete = |(summary, rest): &(Summary, &str)| {
+        let ends_inside_status = is_in_status && *rest == "\n" && lines_below.is_empty();
+        daemon_count.is_none_or(|count| count == summary.mons.len())
+            && !(ends_inside_status && ends_with_short_name(summary, &text))
+    };
+    let Some((mut summary, rest)) = parse_members(&text, daemon_count).filter(is_complete) else {
+        return daemon_count.map(|_| Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
     };
 
     let fsid = lines.lines_above(40).find_map(|line| line.trim_start().strip_prefix("id: "));
     summary.fsid = fsid.map(|fsid| fsid.trim().to_owned());
-    summary.finish()
+    let mut result = summary.finish()?;
+    if let Ok(ParsedOutput { listing: Some(listing), .. }) = &mut result {
+        listing.last_row = text[..text.len() - rest.len()].matches('\n').count() as u32;
+    }
+    Some(result)
 }
 
-/// Returns the lines that may continue the current one, because email clients wrap a long list of monitors.
-fn continuation_lines<'a>(lines: &LineCursor<'a>) -> Vec<&'a str> {
-    const MAX_WRAPPED_LINES: usize = 6;
-    let is_other_service =
-        |line: &str| ["mgr: ", "osd: ", "mds: ", "rgw: "].iter().any(|label| line.trim_start().starts_with(label));
-    let following_lines = lines.lines_ahead(MAX_WRAPPED_LINES).iter().skip(1);
-    following_lines.take_while(|line| !is_other_service(line)).map(|line| line.trim()).collect()
+/// Whether `text` ends with a name that is shorter than another monitor's.
+fn ends_with_short_name(summary: &Summary, text: &str) -> bool {
+    let Some(last) = summary.mons.last() else { return false };
+    let is_shorter = summary.mons.iter().any(|mon| mon.name.len() > last.name.len());
+    is_shorter && remove_whitespace(text).ends_with(&last.name)
 }
 
-/// Parses the `mon:` line and its continuations. Returns `None` if the list of monitors is truncated.
-fn parse_wrapped_line(first_line: &str, continuations: &[&str]) -> Option<Summary> {
-    let daemon_count: Option<usize> = first_line["mon: ".len()..].split(' ').next().and_then(|word| word.parse().ok());
-
-    if let Some(missing_letters) = rest_of_split_keyword(first_line) {
-        // Joining with a space would turn the start of `out` into a name. Without its end, the line is truncated.
-        if !continuations.first()?.starts_with(missing_letters) {
-            return None;
-        }
-    } else {
-        // First assume that the lines were wrapped between words.
-        let summary = parse_members(&[first_line, &continuations.join(" ")].join(" "));
-        if daemon_count.is_none_or(|count| count == summary.mons.len()) {
-            return Some(summary);
-        }
+/// Returns the monitors and the text after the last field, or `None` if a name may be cut.
+fn parse_members(text: &str, daemon_count: Option<usize>) -> Option<(Summary, &str)> {
+    let quorum_text = text_after(text, ", quorum")?;
+    let (members, rest) = read_names(quorum_text, &[])?;
+    // Only Nautilus and later releases print the quorum's age.
+    let is_modern = strip_label(rest, "(age").is_some();
+    if !is_modern && ends_with_cut_label(&quorum_text[..quorum_text.len() - rest.len()]) {
+        return None;
     }
 
-    // Narrow terminals wrap inside names, so retry without spaces. If the count still differs, the line is truncated.
-    let summary = parse_members(&join_split_words(first_line, continuations));
-    (daemon_count == Some(summary.mons.len())).then_some(summary)
-}
-
-/// If `line` breaks inside the first word of `, out of quorum`, returns the rest of that word.
-fn rest_of_split_keyword(line: &str) -> Option<&'static str> {
-    let line = line.trim_end();
-    if line.ends_with(", o") {
-        Some("ut")
-    } else if line.ends_with(", ou") {
-        Some("t")
-    } else {
-        None
-    }
-}
-
-/// Joins the lines without spaces, except after a keyword.
-fn join_split_words(first_line: &str, continuations: &[&str]) -> String {
-    let mut joined = first_line.trim_end().to_owned();
-    for line in continuations {
-        if ["quorum", "quorum:", "out", "of"].iter().any(|keyword| joined.ends_with(keyword)) {
-            joined.push(' ');
-        }
-        joined.push_str(line);
-    }
-    joined
-}
-
-fn parse_members(line: &str) -> Summary {
-    let mut mons = Vec::new();
-    if let Some(list) = text_after(line, ", quorum ")
-        && !list.starts_with("of ")
+    let (age, rest) = read_field(rest, "(age", ')');
+    let (leader, mut rest) = read_field(rest, "[leader:", ']');
+    let mut mons: Vec<ListedMon> = members.iter().map(|name| ListedMon::new(name, Some(true))).collect();
+    if daemon_count != Some(members.len())
+        && let Some(list) = text_after(rest, "out of quorum:")
     {
-        // Without an age, `, out of quorum` directly follows the names, and `out` would look like one more.
-        mons.extend(parse_names(list, true).into_iter().take_while(|mon| mon.name != "out"));
-    }
-    if let Some(list) = text_after(line, "out of quorum: ") {
-        mons.extend(parse_names(list, false));
+        let (names, after_names) = read_names(list, &members)?;
+        mons.extend(names.iter().map(|name| ListedMon::new(name, Some(false))));
+        rest = after_names;
     }
 
-    let after_age_label = line.split_once("(age ").map(|(_, rest)| rest);
-    let age = after_age_label.and_then(|rest| rest.split_once(')')).map(|(age, _)| age);
-    Summary {
-        command: "ceph status",
-        mons,
-        leader: text_after(line, "leader: ").unwrap_or_default().to_owned(),
-        // Only Nautilus and later releases print the quorum's age.
-        is_modern: after_age_label.is_some(),
-        quorum_age_secs: age.and_then(parse_age_secs).map(|secs| secs.start),
-        ..Summary::default()
-    }
+    let quorum_age_secs = parse_age_secs(&age).map(|secs| secs.start);
+    Some((Summary { command: "ceph status", mons, leader, is_modern, quorum_age_secs, ..Summary::default() }, rest))
 }
 
-/// Returns the text from `label` to the next bracket.
-fn text_after<'a>(line: &'a str, label: &str) -> Option<&'a str> {
-    let (_, rest) = line.split_once(label)?;
-    rest.split(['(', '[', ']']).next().map(str::trim)
+/// Whether the last item of `list` is the start of `, out of quorum`, which follows the names if there is no age.
+fn ends_with_cut_label(list: &str) -> bool {
+    let Some((_, last_item)) = list.rsplit_once(',') else { return false };
+    last_item.starts_with([' ', '\n']) && "out".starts_with(&remove_whitespace(last_item))
 }
 
-/// Parses the list `a,b` or `a, b` at the start of `text`.
-fn parse_names(text: &str, is_up: bool) -> Vec<ListedMon> {
-    let text = text.replace(", ", ",");
-    let list = text.split_whitespace().next().unwrap_or_default();
-    list.split(',').filter(|name| !name.is_empty()).map(|name| ListedMon::new(name, Some(is_up))).collect()
+/// Returns the text after the first occurrence of `label`, which may be wrapped.
+fn text_after<'a>(text: &'a str, label: &str) -> Option<&'a str> {
+    text.char_indices().find_map(|(offset, _)| strip_label(&text[offset..], label))
+}
+
+/// Reads a field such as `[leader: a]` at the start of `text`. Returns its value, which is empty if the field is
+/// missing or truncated, and the remaining text.
+fn read_field<'a>(text: &'a str, label: &str, closing_bracket: char) -> (String, &'a str) {
+    match strip_label(text, label).and_then(|rest| rest.split_once(closing_bracket)) {
+        Some((value, rest)) if !value.trim().contains(' ') => (remove_whitespace(value), rest),
+        _ => (String::new(), text),
+    }
 }
 
 fn read_quorum(node: &Node<'_>) -> Option<Vec<ListedMon>> {

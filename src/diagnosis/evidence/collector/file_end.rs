@@ -7,13 +7,15 @@ use monscope_core::input::scenario_text::is_lone_sentence;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::status_import::Outputs;
+use monscope_core::status_import::cluster::ClusterView;
 use monscope_core::status_import::listing::hint::with_advice;
 use monscope_core::status_import::observation::Source;
+use monscope_core::status_import::wrapping::complete_name;
 use monscope_core::text::{LocalizedText, Phrase};
 
 use super::{Collector, OpenFile, own_file_warning, unusable_input_error};
 use crate::evidence::file_names::{self, FileNameHints};
-use crate::evidence::observation::{Fact, Observation};
+use crate::evidence::observation::{Fact, Message, Observation};
 use crate::evidence::{detail, install, scenario_evidence};
 use crate::files::Problem;
 use crate::files::encoding::error_in_exported_scenario;
@@ -113,6 +115,7 @@ impl Collector {
         let (found_scenario, outputs) = document::find_or_derive_scenario(text);
         let mut observations: Vec<_> = outputs.observations(result.index).into_iter().map(Observation::from).collect();
         mark_socket_replies(&mut observations, text);
+        complete_wrapped_names(&mut result.observations, &observations, text, file);
         for mut observation in detail::observe_output(text, result.index) {
             if matches!(observation.fact, Fact::StepResult(_)) {
                 observation.source.line = file.status_text.file_line(observation.source.line);
@@ -248,6 +251,28 @@ fn mark_socket_replies(observations: &mut [Observation], text: &str) {
             let is_socket_mon_status = reporter.is_some() && !command.contains(" tell ");
             let is_socket_quorum_status = command.contains("daemon") && command.contains("quorum_status");
             quorum.is_from_socket = is_socket_mon_status || is_socket_quorum_status;
+        }
+    }
+}
+
+/// Completes the last name of each health check that may have been wrapped or cut, because the log parser reads one
+/// line at a time. If the whole name is unknown, the check names no monitors.
+fn complete_wrapped_names(messages: &mut [Observation], statuses: &[Observation], text: &str, file: &OpenFile) {
+    let lines: Vec<&str> = text.lines().collect();
+    let monmap = statuses.iter().filter_map(Observation::monmap).next_back();
+    let members: Vec<String> = monmap.iter().flat_map(|monmap| &monmap.members).map(|mon| mon.name.clone()).collect();
+
+    for message in messages {
+        if (message.is_health_output() || message.is_message(Message::ClockSkew))
+            && let Some(line) = file.status_text.buffer_line(message.source.line)
+            && let Some(own_lines) = lines.get(line.saturating_sub(1) as usize..)
+            && let Some(name) = message.monitors.pop()
+        {
+            let peers = [members.as_slice(), &message.monitors].concat();
+            match complete_name(&name, own_lines, &peers) {
+                Some(name) => message.monitors.push(name),
+                None => message.monitors.clear(),
+            }
         }
     }
 }
