@@ -31,6 +31,7 @@ mod ranks;
 mod risks;
 mod safety;
 mod secrets;
+mod settings;
 mod sharing;
 mod sources;
 mod sync_loop;

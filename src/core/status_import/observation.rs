@@ -113,7 +113,7 @@ pub enum Fact {
     StretchMode,
     /// The monitor has this rank, according to output that has no complete monmap.
     Rank(u8),
-    /// The monitor runs this major release.
+    /// The monitor runs this major release. Without a name, at least one monitor does.
     Release(u8),
 }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::cluster::{ClusterView, derive_scenario, rank_members};
-use super::commands::{ParseResult, ParsedOutput};
+use super::commands::{ParseResult, ParsedOutput, versions};
 use super::excerpt::{Excerpt, excerpt};
 use super::gather;
 use super::listing::Listing;
@@ -15,8 +15,9 @@ use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Node, Position, Value};
 use crate::text::Phrase;
 
-/// Strings that identify the health checks of stretch mode.
-const STRETCH_CHECK_PATTERNS: [&str; 2] = ["stretch mode buckets", "Stretch mode buckets"];
+/// Strings that show stretch mode: in the text of `ceph status` since 20.2.0, in health checks, and in `ceph osd dump`.
+const STRETCH_MODE_PATTERNS: [&str; 4] =
+    ["stretch_mode: ENABLED", "stretch mode buckets", "Stretch mode buckets", "stretch_mode_enabled true"];
 /// Maximum number of stored outputs. Limits memory use, because the Rook operator's log can repeat an output
 /// indefinitely.
 const MAX_OUTPUTS: usize = 1_000;
@@ -25,8 +26,10 @@ const MAX_OUTPUTS: usize = 1_000;
 #[derive(Default)]
 pub struct Outputs {
     entries: Vec<Output>,
-    /// The location of a health check that mentions stretch mode. `ceph status` has no other sign of that mode.
-    stretch_check_source: Option<Source>,
+    /// What single lines show about stretch mode and releases. They are not enough to make a text status output.
+    line_observations: Vec<Observation>,
+    /// The release that a monitor logged at its start.
+    logged_release: Option<Release>,
     /// The error of the first output that is truncated or malformed.
     parse_error: Option<DocError>,
     /// What came of the outputs that were added since the last call of `end_spans`.
@@ -54,8 +57,10 @@ impl Outputs {
         let mut outputs = Self::default();
         gather::scan_text(text, 0, &mut outputs);
         if !outputs.entries.is_empty() {
-            outputs.stretch_check_source = find_stretch_check(text);
+            outputs.line_observations.extend(find_stretch_mode(text));
         }
+        outputs.line_observations.extend(versions::find_releases(text));
+        outputs.logged_release = versions::find_logged_release(text);
         outputs.damaged_status_line = spans::find_damaged_status(text, &outputs.spans);
         outputs
     }
@@ -100,7 +105,8 @@ impl Outputs {
     pub fn append(&mut self, other: Self) {
         let file_index = self.entries.last().map_or(0, |last| last.file_index + 1);
         self.entries.extend(other.entries.into_iter().map(|output| Output { file_index, ..output }));
-        self.stretch_check_source = self.stretch_check_source.take().or(other.stretch_check_source);
+        self.line_observations.extend(other.line_observations);
+        self.logged_release = other.logged_release.or(self.logged_release);
         self.parse_error = self.parse_error.take().or(other.parse_error);
     }
 
@@ -125,10 +131,11 @@ impl Outputs {
                 listing_ranges.push((listing, start..observations.len()));
             }
         }
-        observations.extend(self.stretch_observation(0));
+        observations.extend_from_slice(&self.line_observations);
         rank_members(&mut observations, logged_ranks);
 
         let listings = listing_ranges.into_iter().map(|(listing, range)| (listing, &observations[range])).collect();
+        let logged_release = logged_release.or(self.logged_release);
         let Some(mut scenario) = derive_scenario(&observations, listings, logged_leader, logged_release) else {
             return Err(self.no_cluster_error(&observations));
         };
@@ -201,12 +208,12 @@ impl Outputs {
     }
 
     pub fn observations(&self, file: usize) -> Vec<Observation> {
-        self.entries.iter().flat_map(|output| output.observations(file)).chain(self.stretch_observation(file)).collect()
-    }
-
-    fn stretch_observation(&self, file: usize) -> Option<Observation> {
-        let source = Source { file, ..self.stretch_check_source.clone()? };
-        Some(Observation::new(Fact::StretchMode, Vec::new(), source))
+        let mut observations: Vec<_> = self.entries.iter().flat_map(|output| output.observations(file)).collect();
+        for observation in &self.line_observations {
+            let source = Source { file, ..observation.source.clone() };
+            observations.push(Observation { source, ..observation.clone() });
+        }
+        observations
     }
 }
 
@@ -228,10 +235,11 @@ fn is_cut_before_quorum(listing: &Listing) -> bool {
     has_quorum_field && listing.quorum.is_none()
 }
 
-fn find_stretch_check(text: &str) -> Option<Source> {
+fn find_stretch_mode(text: &str) -> Option<Observation> {
     (1..).zip(text.lines()).find_map(|(line_number, line)| {
-        let summary = STRETCH_CHECK_PATTERNS.into_iter().find(|pattern| line.contains(pattern))?;
-        Some(Source { file: 0, line: line_number, text: excerpt(line), summary })
+        let summary = STRETCH_MODE_PATTERNS.into_iter().find(|pattern| line.contains(pattern))?;
+        let source = Source { file: 0, line: line_number, text: excerpt(line), summary };
+        Some(Observation::new(Fact::StretchMode, Vec::new(), source))
     })
 }
 

@@ -6,7 +6,7 @@ use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
 use super::listing::{Listing, Member, is_printed_addr, plain_addr};
 use super::observation::{Fact, Monmap, Observation, Quorum, Source, Uptime};
-use crate::mon::{Edition, Rank, RankSet};
+use crate::mon::{Edition, Rank, RankSet, Release};
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{addr_key, limits};
 use crate::text::{LocalizedText, Phrase};
@@ -26,6 +26,7 @@ pub(super) struct Summary {
     /// Whether the quorum is only a guess, because `ListedMon::is_up` comes from a process list or a log.
     pub(super) is_quorum_assumed: bool,
     pub(super) quorum_age_secs: Option<u64>,
+    pub(super) min_release: Option<Release>,
 }
 
 /// A monitor as a `Summary` lists it. Details that the output omits are `None`.
@@ -34,6 +35,7 @@ pub(super) struct ListedMon {
     pub(super) name: String,
     pub(crate) addr: Option<String>,
     pub(super) rank: Option<usize>,
+    pub(super) release: Option<Release>,
     /// Whether the monitor is in quorum or, in a process list, running.
     pub(super) is_up: Option<bool>,
     /// The monitor's state in a process list.
@@ -116,7 +118,8 @@ impl Summary {
             self.sort_by_rank();
         }
 
-        let observations = self.observations();
+        let mut observations = self.observations();
+        observations.extend(self.release_observations());
         let result = ParsedOutput::from_listing(self.into_listing(), |error| error);
         Some(result.map(|parsed| ParsedOutput { observations, ..parsed }))
     }
@@ -193,6 +196,19 @@ impl Summary {
         vec![new_observation(Fact::Quorum(quorum), members)]
     }
 
+    fn release_observations(&self) -> Vec<Observation> {
+        let mut observations = Vec::new();
+        if let Some(release) = self.min_release {
+            observations.push(new_observation(Fact::Release(release.0), Vec::new()));
+        }
+        for mon in &self.mons {
+            if let Some(release) = mon.release {
+                observations.push(Observation::new(Fact::Release(release.0), vec![mon.name.clone()], mon.row.clone()));
+            }
+        }
+        observations
+    }
+
     fn quorum(&self, monmap_size: usize) -> Quorum {
         Quorum {
             leader: (!self.leader.is_empty()).then(|| self.leader.clone()),
@@ -209,6 +225,7 @@ impl Summary {
         let members = self.mons.iter().map(|mon| mon.name.clone()).collect();
         let mut observations = vec![new_observation(Fact::Quorum(self.quorum(monmap_size)), members)];
         observations.extend(self.mons.iter().filter_map(ListedMon::rank_observation));
+        observations.extend(self.release_observations());
         observations
     }
 

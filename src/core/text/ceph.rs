@@ -34,6 +34,10 @@ phrases! {
     PrintedNoRelease = "`min_mon_release` was ignored, because {number} is not a known release number.",
     PrintedGuessed = "`{command}` does not show the election strategy, so `classic` is assumed.",
     PrintedReleaseAssumed = "The cluster's `min_mon_release` is unknown, so {release} is assumed.",
+    PrintedReleasesMixed = "The monitors run different releases. The input does not show the release of each monitor, \
+        so {release} is assumed where it is unknown.",
+    PrintedStrategyInferred = "mon.{name} leads without having the lowest rank, so the election strategy is not \
+        `classic`. The input does not show the strategy, so `connectivity` is assumed.",
     PrintedNoAddresses = "`{command}` does not show addresses, so the simulation uses placeholder addresses.",
     PrintedSomeAddresses = "The input shows the addresses of only some monitors. The simulation includes those, and \
         uses placeholders for the others.",

@@ -2,6 +2,7 @@
 
 use monscope_core::experiment::match_imported_status;
 use monscope_core::input::instant::Instant;
+use monscope_core::mon::{Edition, Strategy};
 use monscope_core::scenario::{Origin, ReportedLeader, Scenario};
 use monscope_core::text::{Lang, LocalizedText, Phrase};
 use monscope_core::view::manual::Block;
@@ -221,7 +222,7 @@ impl CaseParts {
             evidence: input.evidence.clone(),
             timeline: has_timeline.then(|| recording::from_log_run(log_run, lang)),
             imported_scenario: imported_scenario(input, report).cloned(),
-            log_scenario: if has_timeline { scenario_from_logs(log_run, lang) } else { None },
+            log_scenario: if has_timeline { scenario_from_logs(input, lang) } else { None },
             is_anonymous: false,
         }
     }
@@ -295,8 +296,19 @@ impl CaseParts {
     }
 }
 
-fn scenario_from_logs(log_run: &Run, lang: Lang) -> Option<Scenario> {
-    let mut scenario = replay_scenario(log_run)?;
+fn scenario_from_logs(input: &Reading, lang: Lang) -> Option<Scenario> {
+    let mut scenario = replay_scenario(&input.run)?;
+    // Status output can show the strategy and the release, which logs rarely do.
+    if let Ok(status) = &input.cluster
+        && status.is_status()
+        && [status.scenario.edition, scenario.edition] == [Edition::Modern; 2]
+    {
+        scenario.min_release = input.run.logged_release().or(status.scenario.min_release);
+        if status.scenario.strategy == Strategy::Connectivity {
+            scenario.strategy = Strategy::Connectivity;
+        }
+    }
+
     scenario.title = Phrase::LogsLikeThis.with("mons", scenario.monitors.len() as u64).text(lang);
     Some(scenario)
 }

@@ -18,11 +18,13 @@ mod quorum_status;
 mod rook;
 mod status;
 mod time_sync_status;
+pub(super) mod versions;
 
 use super::excerpt::excerpt;
 use super::listing::{self, Listing};
 use super::observation::{Observation, Source};
 use super::summary::ListedMon;
+use crate::mon::Release;
 use crate::scenario::syntax::json::print;
 use crate::scenario::syntax::{DocError, Node, Position};
 use crate::text::Phrase;
@@ -83,6 +85,7 @@ pub(super) const FORMATS: &[(&str, OutputFormat)] = &[
     ("ceph orch ps", Object(&["daemon_type", "daemon_id"], orch::parse_ps_json)),
     ("ceph orch ls", Object(&["service_type", "service_name"], orch::parse_ls_json)),
     ("ceph mon metadata", Object(&["name", "ceph_version"], mon_metadata::parse_json)),
+    (versions::ALL_MONS, Object(&["mon"], versions::parse_json)),
     ("ceph node ls", Object(&["mon", "osd"], node_ls::parse_json)),
     ("kubectl get", Object(&["kind", "metadata"], kubectl::parse_json)),
     ("monmaptool --print", Line(&["monmaptool: monmap file"], mon_dump::parse_monmaptool)),
@@ -182,6 +185,11 @@ fn item_row(output: &Node<'_>, item: &Node<'_>, name: &str, field: &str) -> Sour
 /// Formats a field of `node` as JSON, or returns `None` if it is missing.
 fn quote_field(node: &Node<'_>, name: &str) -> Option<String> {
     Some(format!("\"{name}\": {}", print(node.get(name)?.value)))
+}
+
+/// Reads the `min_mon_release` of a monmap's summary.
+fn read_min_release(monmap: &Node<'_>) -> Option<Release> {
+    Release::find(&text_field(monmap, "min_mon_release_name")?)
 }
 
 fn integer_field(node: &Node<'_>, name: &str) -> Option<u64> {

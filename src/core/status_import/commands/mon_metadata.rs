@@ -2,6 +2,7 @@
 
 use super::super::facts::new_observation;
 use super::super::summary::{ListedMon, Summary};
+use super::versions::parse_release;
 use super::{ParseResult, ParsedOutput, text_field};
 use crate::mon::Release;
 use crate::scenario::syntax::Node;
@@ -45,12 +46,8 @@ fn has_nonzero_nonce(addr: &str) -> bool {
 }
 
 fn read_release(mon: &Node<'_>) -> Option<Release> {
-    let name = text_field(mon, "ceph_release").or_else(|| parse_release(&text_field(mon, "ceph_version")?))?;
-    Release::find(&name)
-}
-
-/// Extracts the release name from `ceph version 16.2.10 (45fa1a0…) pacific (stable)`.
-fn parse_release(version: &str) -> Option<String> {
-    let (_, rest) = version.split_once(") ")?;
-    rest.split_whitespace().next().map(str::to_owned)
+    match text_field(mon, "ceph_release") {
+        Some(name) => Release::find(&name),
+        None => parse_release(&text_field(mon, "ceph_version")?),
+    }
 }

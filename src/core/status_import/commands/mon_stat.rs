@@ -1,7 +1,7 @@
 //! Parses the one-line output of `ceph mon stat`. Older releases include the same line in `ceph status`.
 
 use super::super::summary::{ListedMon, Summary};
-use super::{LineCursor, ParseResult, ParsedOutput, integer_field, text_field};
+use super::{LineCursor, ParseResult, ParsedOutput, integer_field, read_min_release, text_field};
 use crate::scenario::syntax::{DocError, Node};
 use crate::status_import::listing::{hint, parse_mon_stat};
 use crate::text::Phrase;
@@ -38,6 +38,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         summary.mons.push(ListedMon { rank, ..ListedMon::new(&text_field(&mon, "name")?, Some(true)) });
     }
     summary.monmap_epoch = integer_field(node, "epoch");
+    summary.min_release = read_min_release(node);
     summary.leader = text_field(node, "leader").unwrap_or_default();
 
     let monmap_size = integer_field(node, "num_mons")? as usize;

@@ -5,6 +5,7 @@ use super::super::age::parse_age_secs;
 use super::super::facts::new_observation;
 use super::super::refusal::with_next_step;
 use super::super::summary::{ListedMon, ProcessState, Summary};
+use super::versions::parse_release;
 use super::{LineCursor, ParseResult, integer_field, item_row, quote_field, text_field};
 use crate::scenario::syntax::{DocError, Node};
 use crate::status_import::observation::{Fact, Uptime};
@@ -41,8 +42,10 @@ fn parse_ps_row(line: &str) -> Option<ListedMon> {
     if !line.contains("ago") && !line.contains("<unknown>") {
         return None;
     }
-    let uptime = words.next().and_then(parse_uptime);
-    Some(ListedMon { process: Some(parse_state(status)), uptime, ..ListedMon::new(name, Some(is_up)) })
+
+    let uptime = words.clone().next().and_then(parse_uptime);
+    let release = words.find_map(parse_release);
+    Some(ListedMon { process: Some(parse_state(status)), uptime, release, ..ListedMon::new(name, Some(is_up)) })
 }
 
 /// Parses the `(5d)` that follows `running`.
@@ -68,7 +71,8 @@ pub(super) fn parse_ps_json(node: &Node<'_>) -> Option<ParseResult> {
         let field = quote_field(&daemon, "status_desc").unwrap_or_default();
         let row = item_row(node, &daemon, &format!("mon.{name}"), &field);
         let is_up = status.map(|status| status == "running");
-        mons.push(ListedMon { process, row, ..ListedMon::new(&name, is_up) });
+        let release = text_field(&daemon, "version").and_then(|version| parse_release(&version));
+        mons.push(ListedMon { process, release, row, ..ListedMon::new(&name, is_up) });
     }
 
     if mons.is_empty() {

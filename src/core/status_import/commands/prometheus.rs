@@ -1,6 +1,7 @@
 //! Parses the monitors and their quorum status from Ceph's Prometheus metrics.
 
 use super::super::summary::{ListedMon, Summary};
+use super::versions::parse_release;
 use super::{LineCursor, ParseResult};
 
 const METADATA_METRIC: &str = "ceph_mon_metadata{";
@@ -21,7 +22,8 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
         let is_up = quorum_statuses.iter().find(|(other_name, _)| *other_name == name).map(|(_, is_up)| *is_up);
         let addr = label_value(line, "public_addr").unwrap_or_default();
         let rank = label_value(line, "rank").and_then(|rank| rank.parse().ok());
-        summary.mons.push(ListedMon { rank, ..ListedMon::new(&name, is_up).with_addr(addr) });
+        let release = label_value(line, "ceph_version").and_then(parse_release);
+        summary.mons.push(ListedMon { rank, release, ..ListedMon::new(&name, is_up).with_addr(addr) });
     }
     summary.finish()
 }

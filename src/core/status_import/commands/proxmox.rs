@@ -1,6 +1,7 @@
 //! Parses the monitor table of the Proxmox web interface, and `pvesh get /nodes/localhost/ceph/mon`.
 
 use super::super::summary::{ListedMon, Summary};
+use super::versions::parse_release;
 use super::{LineCursor, ParseResult, integer_field, text_field};
 use crate::scenario::syntax::Node;
 use crate::status_import::listing::is_printed_addr;
@@ -23,7 +24,8 @@ fn parse_row(line: &str) -> Option<ListedMon> {
         "No" => false,
         _ => return None,
     };
-    Some(ListedMon::new(name, Some(is_up)).with_addr(addr))
+    let release = words.next_back().and_then(parse_release);
+    Some(ListedMon { release, ..ListedMon::new(name, Some(is_up)).with_addr(addr) })
 }
 
 /// Parses the table of `pvesh get`. Cells can be empty, so columns are located by their offsets in the header.
@@ -59,7 +61,8 @@ fn parse_table_row(row: &str, columns: &[Column<'_>]) -> Option<ListedMon> {
     let addr = read_cell(row, columns, "addr")?;
     let rank = read_cell(row, columns, "rank").and_then(|rank| rank.parse().ok());
     let is_up = read_cell(row, columns, "quorum").as_deref() == Some("1");
-    Some(ListedMon { rank, ..ListedMon::new(&name, Some(is_up)).with_addr(&addr) })
+    let release = read_cell(row, columns, "ceph_version").and_then(|version| parse_release(&version));
+    Some(ListedMon { rank, release, ..ListedMon::new(&name, Some(is_up)).with_addr(&addr) })
 }
 
 /// Returns the text of a cell, or `None` if it is empty or the table has no such column.
@@ -78,7 +81,8 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         let is_up = integer_field(&mon, "quorum") == Some(1);
         let name = text_field(&mon, "name")?;
         let addr = text_field(&mon, "addr").unwrap_or_default();
-        summary.mons.push(ListedMon { rank, ..ListedMon::new(&name, Some(is_up)).with_addr(&addr) });
+        let release = text_field(&mon, "ceph_version").and_then(|version| parse_release(&version));
+        summary.mons.push(ListedMon { rank, release, ..ListedMon::new(&name, Some(is_up)).with_addr(&addr) });
     }
     summary.finish()
 }

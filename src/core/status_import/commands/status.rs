@@ -3,7 +3,7 @@
 use super::super::age::parse_age_secs;
 use super::super::summary::{ListedMon, Summary};
 use super::super::wrapping::{self, read_names, remove_whitespace, strip_label};
-use super::{LineCursor, ParseResult, ParsedOutput, integer_field, parse_monmap, text_field};
+use super::{LineCursor, ParseResult, ParsedOutput, integer_field, parse_monmap, read_min_release, text_field};
 use crate::scenario::syntax::{DocError, Node, Number};
 use crate::status_import::listing::hint;
 use crate::text::Phrase;
@@ -114,6 +114,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         monmap_epoch: integer_field(&monmap, "epoch"),
         election_epoch: integer_field(node, "election_epoch"),
         quorum_age_secs: integer_field(node, "quorum_age"),
+        min_release: read_min_release(&monmap),
         is_modern: true,
         ..Summary::default()
     };

@@ -40,9 +40,11 @@ impl Collector {
             watch.date_status(*file, &mut self.evidence.observations, &log_run);
         }
 
-        // Lines that may not concern any monitor are not enough for a report.
-        let is_inconclusive =
-            |line: &Observation| line.is_unknown_warning() || line.is_message(Message::UnattributedStoreError);
+        // Releases, and lines that may not concern any monitor, are not enough for a report.
+        let is_inconclusive = |line: &Observation| {
+            line.is_unknown_warning()
+                || matches!(line.fact, Fact::Release(_) | Fact::Message(Message::UnattributedStoreError, _))
+        };
         if self.evidence.observations.iter().all(is_inconclusive) {
             self.evidence.observations.clear();
         }

@@ -3,12 +3,13 @@
 
 mod answers;
 mod members;
+mod releases;
 mod start;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use super::{ClusterView, choose_monmap, is_stray_solo_monmap, is_unrelated, known_to_differ};
+use super::{ClusterView, StatusClaims, choose_monmap, is_stray_solo_monmap, is_unrelated, known_to_differ};
 use crate::mon::{Edition, Release, Strategy};
 use crate::scenario::{Scenario, limits};
 use crate::status_import::Listing;
@@ -37,6 +38,7 @@ struct ObservedCluster<'a> {
     outputs: Vec<CommandOutput<'a>>,
     /// The last `mon_status` of each monitor.
     mon_statuses: Vec<MonStatus<'a>>,
+    logged_release: Option<Release>,
 }
 
 /// Builds a scenario for the observed cluster. Returns `None` if no listing describes the chosen monmap well enough to
@@ -47,8 +49,11 @@ pub(crate) fn derive_scenario(
     logged_leader: Option<&str>,
     logged_release: Option<Release>,
 ) -> Option<Scenario> {
-    let cluster = ObservedCluster::new(observations, outputs);
+    let cluster = ObservedCluster::new(observations, outputs, logged_release);
     let mut listing = cluster.best_listing()?.clone();
+    if listing.is_summary {
+        cluster.fill_in_strategy(logged_leader, &mut listing);
+    }
     cluster.fill_in_details(&mut listing);
     let listed_monmap = listing.monmap();
 
@@ -57,7 +62,6 @@ pub(crate) fn derive_scenario(
     start::apply_initial_state(&cluster, logged_leader, &mut scenario);
     scenario.import_remarks.extend(cluster.unused_clusters_remark(&scenario));
     cluster.set_releases(&mut scenario);
-    cluster.fill_in_min_release(logged_release, &mut scenario);
     answers::apply_mon_statuses(&cluster, &listed_monmap, &mut scenario);
     members::correct_address_remark(&cluster, &listed_monmap, &mut scenario);
     Some(scenario)
@@ -98,7 +102,11 @@ fn last_mon_statuses<'a>(observations: &'a [Observation], monmap: Option<&Monmap
 }
 
 impl<'a> ObservedCluster<'a> {
-    fn new(observations: &'a [Observation], mut outputs: Vec<CommandOutput<'a>>) -> Self {
+    fn new(
+        observations: &'a [Observation],
+        mut outputs: Vec<CommandOutput<'a>>,
+        logged_release: Option<Release>,
+    ) -> Self {
         let monmap = choose_monmap(observations);
         if let Some(chosen_monmap) = monmap {
             let is_other_cluster = |monmap: &Monmap| {
@@ -106,7 +114,7 @@ impl<'a> ObservedCluster<'a> {
             };
             outputs.retain(|(_, output)| !first_monmap(output).is_some_and(is_other_cluster));
         }
-        Self { observations, monmap, outputs, mon_statuses: last_mon_statuses(observations, monmap) }
+        Self { observations, monmap, outputs, mon_statuses: last_mon_statuses(observations, monmap), logged_release }
     }
 
     fn mon_status(&self, name: &str) -> Option<&'a Answer> {
@@ -137,15 +145,42 @@ impl<'a> ObservedCluster<'a> {
         })
     }
 
-    /// Fills in the listing's missing details, using the other outputs.
-    fn fill_in_details(&self, listing: &mut Listing) {
-        // A summary omits the election strategy, but stretch mode implies `connectivity`, so it need not be guessed.
-        if listing.is_summary && self.observations.iter().any(|observation| observation.fact == Fact::StretchMode) {
-            listing.edition = Edition::Modern;
+    /// Sets the election strategy of a summary, which omits it, if other input shows it.
+    fn fill_in_strategy(&self, logged_leader: Option<&str>, listing: &mut Listing) {
+        let listings = self.outputs.iter().map(|(listing, _)| *listing);
+        let dumps = listings.filter(|listing| !listing.is_summary && listing.edition == Edition::Modern);
+
+        if self.observations.iter().any(|observation| observation.fact == Fact::StretchMode) {
             listing.strategy = Strategy::Connectivity;
             listing.is_stretch_mode = true;
-            let strategy_remark = Phrase::PrintedGuessed.with("command", listing.command);
-            listing.remarks.retain(|remark| *remark != strategy_remark);
+        } else if let Some(dump) = dumps.max_by_key(|dump| dump.monmap_epoch) {
+            // This monmap has other members or an older epoch, but the strategy rarely changes.
+            listing.strategy = dump.strategy;
+            listing.disallowed_leaders.clone_from(&dump.disallowed_leaders);
+        } else if let Some(leader) = self.leader_without_lowest_rank(logged_leader) {
+            listing.strategy = Strategy::Connectivity;
+            listing.remarks.push(Phrase::PrintedStrategyInferred.with("name", leader));
+        } else {
+            return;
+        }
+
+        listing.edition = Edition::Modern;
+        let strategy_remark = Phrase::PrintedGuessed.with("command", listing.command);
+        listing.remarks.retain(|remark| *remark != strategy_remark);
+    }
+
+    /// Returns the leader of the newest quorum, if the `classic` strategy would have elected another member.
+    fn leader_without_lowest_rank(&self, logged_leader: Option<&'a str>) -> Option<&'a str> {
+        let claims = StatusClaims { observations: self.observations, monmap: self.monmap };
+        let quorum = claims.fill_in_details(claims.newest()?);
+        let leader = quorum.leader.or(logged_leader)?;
+        (quorum.contains(leader) && quorum.members[0] != leader).then_some(leader)
+    }
+
+    /// Fills in the listing's missing details, using the other outputs.
+    fn fill_in_details(&self, listing: &mut Listing) {
+        if listing.is_summary && self.oldest_release().is_some_and(|release| release >= Release::NAUTILUS) {
+            listing.edition = Edition::Modern;
         }
 
         let Some(chosen_monmap) = self.monmap else { return };
@@ -223,41 +258,5 @@ impl<'a> ObservedCluster<'a> {
             return None;
         }
         Some(Phrase::GivenClusters.with("count", fsids.len() as u64))
-    }
-
-    /// Sets each monitor's Ceph release, but only if the releases are mixed or older than the monmap's minimum.
-    fn set_releases(&self, scenario: &mut Scenario) {
-        let mut releases = scenario.monitors.iter().filter_map(|mon| self.release_of(&mon.name));
-        let Some(first) = releases.next() else { return };
-        let is_mixed = releases.any(|other| other != first);
-        let is_too_old = first < scenario.min_release.unwrap_or_default();
-
-        if (is_mixed || is_too_old) && scenario.edition == Edition::Modern {
-            for mon in &mut scenario.monitors {
-                mon.release = self.release_of(&mon.name);
-            }
-        }
-    }
-
-    /// Selects a release for a modern cluster whose monmap does not show one. The default of a scenario is Pacific,
-    /// which is no longer supported, and reacts differently to clock jumps.
-    fn fill_in_min_release(&self, logged_release: Option<Release>, scenario: &mut Scenario) {
-        if scenario.edition != Edition::Modern || scenario.min_release.is_some() {
-            return;
-        }
-
-        let oldest_release = scenario.monitors.iter().filter_map(|mon| self.release_of(&mon.name)).min();
-        scenario.min_release = oldest_release.or(logged_release);
-        if scenario.min_release.is_none() {
-            scenario.min_release = Some(Release::TENTACLE);
-            scenario.import_remarks.push(Phrase::PrintedReleaseAssumed.with("release", Release::TENTACLE.title()));
-        }
-    }
-
-    fn release_of(&self, name: &str) -> Option<Release> {
-        self.observations.iter().rev().find_map(|observation| match observation.fact {
-            Fact::Release(number) if observation.monitors.iter().any(|other| other == name) => Some(Release(number)),
-            _ => None,
-        })
     }
 }
