@@ -148,9 +148,11 @@ fn a_fault_does_not_start_before_the_last_recovery() {
     assert_time(C_IS_OUT, &[&restart[..], &[&format!("10:00:00 {CORRUPT}")]].concat(), "store_corrupt", "10:00:00");
 
     let log = [
-        "07:00:00 0 log_channel(cluster) log [WRN] : Health check failed: mon c is low on available space (MON_DISK_LOW)",
+        "07:00:00 0 log_channel(cluster) log [WRN] : Health check failed: mon c is low on available space \
+         (MON_DISK_LOW)",
         "07:05:00 0 log_channel(cluster) log [INF] : Health check cleared: MON_DISK_LOW (was: mon c is low on space)",
-        "10:00:00 0 log_channel(cluster) log [WRN] : Health check failed: mon c is low on available space (MON_DISK_LOW)",
+        "10:00:00 0 log_channel(cluster) log [WRN] : Health check failed: mon c is low on available space \
+         (MON_DISK_LOW)",
     ];
     assert_time("", &log, "disk_low", "10:00:00");
 }

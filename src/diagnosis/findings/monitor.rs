@@ -192,8 +192,8 @@ impl<'a> Monitor<'a> {
         has_slow_ops.then_some((observation, state))
     }
 
-    /// Returns the out-of-quorum state in which the log ends, unless it may be an ordinary election. A monitor can become
-    /// a peon without logging the change, so a single round shows nothing.
+    /// Returns the out-of-quorum state in which the log ends, unless it may be an ordinary election. A monitor can
+    /// become a peon without logging the change, so a single round shows nothing.
     pub(crate) fn final_absence(&self, all_observations: &[Observation]) -> Option<(&'a Observation, State)> {
         let (line, state) = self.logged_state()?;
         let has_joined = self.last_joined_election.is_some_and(|election| !line.is_after(election));

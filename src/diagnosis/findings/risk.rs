@@ -1,5 +1,5 @@
-//! Finds the single failures that the quorum in the input would not survive. A new quorum needs a majority, and a leader
-//! that can reach that majority.
+//! Finds the single failures that the quorum in the input would not survive. A new quorum needs a majority, and a
+//! leader that can reach that majority.
 
 use monscope_core::text::{LocalizedText, Phrase};
 
