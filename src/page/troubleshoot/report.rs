@@ -202,9 +202,9 @@ fn monitor_row(monitor: &MonitorStatus) -> Html {
 
 fn simulations_section(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Html {
     let lang = page.lang;
-    // Without a quorum, the only prediction is the time to recover, which the row of each fix already states.
+    // The rows already state the time to recover with each fix, and the outage from restarting each member.
     let has_fix = variant.simulations.iter().any(|simulation| simulation.kind == SimulationKind::Fix);
-    let predictions = if has_fix { &[] } else { report.predictions.as_slice() };
+    let predictions = if has_fix || report.shows_no_fault { &[] } else { report.predictions.as_slice() };
     if variant.simulations.is_empty() && predictions.is_empty() {
         return Html::default();
     }
