@@ -103,6 +103,11 @@ fn check_no_certification(report: &Report) {
     let text = findings.chain(report.notes.clone()).chain([report.quorum.text.clone()]).collect::<String>();
     assert!(!CERTIFICATIONS.iter().any(|claim| text.contains(claim)), "law 5: {text}");
 
+    for step in report.findings.iter().flat_map(|finding| &finding.next) {
+        let relies_on_ok_to_stop = step.commands.iter().any(|command| command.contains("ok-to-stop"));
+        assert!(!relies_on_ok_to_stop || step.text.contains("check in the troubleshooting guide"), "law 5: {step:?}");
+    }
+
     assert_eq!(text.contains("recognized no fault"), report.shows_no_fault, "law 5: {text}");
     if report.shows_no_fault {
         assert!(text.contains("only the lines that it recognized, and cannot know what has happened"), "law 5: {text}");

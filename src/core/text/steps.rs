@@ -62,9 +62,10 @@ phrases! {
     StepJoinDrift = "On {host}, raise `paxos_max_join_drift` above the difference between the two versions in the \
         log's `too far ahead` lines. The new value applies without a restart, and lasts until the next one. For \
         example:",
-    StepOkToStop = "Do not stop any monitor if the following command reports that doing so is unsafe. Its approval is \
-        not sufficient, because it ignores broken links and disallowed leaders. Without a quorum, the command times \
-        out. Check that enough monitors would remain:",
+    StepOkToStop = "Before you stop a member of a stable quorum, run the check in the troubleshooting guide \"Restart, \
+        upgrade, add or remove a monitor\". The following command is not sufficient, because it misses recent \
+        failures, broken links and disallowed leaders. Do not stop any monitor if it reports that doing so is unsafe. \
+        Without a quorum, it times out:",
     StepConfirmQuorum = "Confirm that the other monitors still have a quorum:",
     StepKeepStore = "Do not delete anything unless the other monitors have a quorum. If they have a quorum, add the \
         output of the following command to the input and rerun the diagnosis. The report will then explain how to \
@@ -97,8 +98,6 @@ phrases! {
         `ceph.rook.io/do-not-reconcile`.",
     StepNoCommand = "monscope has no command for this installation method; follow your deployment tool's \
         documentation.",
-
-    // The restart plan.
 
     // Collecting input.
     StepCollectStatus = "On {host}, save the monitor's state. This works without a quorum:",

@@ -49,10 +49,11 @@ impl Reading {
 }
 
 pub(crate) fn format_files(files: &[&str], lang: Lang) -> String {
+    let comma = lang.text(Phrase::ListComma);
     // List one extra file rather than write "and 1 more files".
     if files.len() <= MAX_FILES_PER_WARNING + 1 {
-        return files.join(", ");
+        return files.join(comma);
     }
     let (listed_files, unlisted_files) = files.split_at(MAX_FILES_PER_WARNING);
-    Phrase::InputMoreFiles.with("files", listed_files.join(", ")).with("count", unlisted_files.len() as u64).text(lang)
+    Phrase::InputMoreFiles.with("files", listed_files.join(comma)).with("count", unlisted_files.len() as u64).text(lang)
 }

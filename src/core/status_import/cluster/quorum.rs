@@ -163,7 +163,7 @@ impl<'a, O: ClusterView> StatusClaims<'a, O> {
         lines.any(|line| !line.has_timestamp() && line.clears_mon_down())
     }
 
-    /// Whether health output replaces `status`. It must report a monitor as down, so that it gives no all-clear.
+    /// Whether health output replaces `status`. It must report a monitor as down, because checks can be stale.
     fn is_health_current(self, health: &QuorumClaim<'_, O>, status: &QuorumClaim<'_, O>) -> bool {
         let reports_monitor_down = health.size.is_some_and(|size| size > health.members.len());
         if !reports_monitor_down || health.is_logged_check() || !health.observation.is_after(status.observation) {
