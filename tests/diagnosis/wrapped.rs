@@ -126,7 +126,10 @@ fn only_a_line_that_looks_complete_names_the_absent_monitor() {
         (format!("{moor}moor-sto\nre-03\n$ "), "absent moor-store-03"),
         (format!("{moor}moor-store-03\nThanks"), "absent moor-store-03"),
         (format!("{moor}moor-store-03\n...\n{OTHER_SERVICES}"), "absent moor-store-03"),
-        (format!("{moor}moor-sto\n{OTHER_SERVICES}"), ""),
+        (format!("{moor}moor-sto\n{OTHER_SERVICES}"), "absent_unnamed"),
+        (format!("{moor}moor-sto"), "absent_unnamed"),
+        ("mon: 3 daemons, quorum alpha,bravo (age 6m), out of quorum: charlie\nthanks".to_owned(), "absent_unnamed"),
+        ("mon: 3 daemons, quorum ceph2,ceph10 (age 6m), out of quorum: ceph1".to_owned(), "absent ceph1"),
         (format!("mon: 3 daemons, quorum pve2,pve3 (age 6m), out of quorum: pve\n{OTHER_SERVICES}"), "absent pve"),
         (format!("mon: 3 daemons, quorum aa,ab (age 6m), out of quorum: a\n{OTHER_SERVICES}"), "absent a"),
     ] {

@@ -139,7 +139,9 @@ fn looks_cut(name: &str, peers: &[&str], is_end_confirmed: bool) -> bool {
         return true;
     }
     if !is_end_confirmed {
-        return peers.iter().any(|peer| peer.starts_with(name));
+        // Accept `ceph1` beside `ceph2` and `ceph10`.
+        let has_usual_length = peers.iter().any(|peer| peer.len() == name.len());
+        return !has_usual_length && peers.iter().any(|peer| peer.starts_with(name));
     }
 
     // The output goes on, but `watch` and `less -S` can truncate each line. Accept `pve` beside `pve2`, and Rook's `a`

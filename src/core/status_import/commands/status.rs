@@ -18,14 +18,22 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     // Without a count, the line may be a sentence.
     let daemon_count: Option<usize> = text.split(' ').next()?.parse().ok();
     let is_in_status = lines.lines_above(1).any(|line| line.ends_with("services:"));
-    let is_complete = |(summary, rest): &(Summary, &str)| {
-        let ends_inside_status = is_in_status && *rest == "\n" && lines_below.is_empty();
-        daemon_count.is_none_or(|count| count == summary.mons.len())
-            && !(ends_inside_status && ends_with_short_name(summary, &text))
+    let cut_off_error = || DocError::new(lines.position(), Phrase::PrintedCutOff);
+    let Some((mut summary, rest)) = parse_members(&text, daemon_count) else {
+        return daemon_count.map(|_| Err(cut_off_error()));
     };
-    let Some((mut summary, rest)) = parse_members(&text, daemon_count).filter(is_complete) else {
-        return daemon_count.map(|_| Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
-    };
+
+    let ends_inside_status = is_in_status && rest == "\n" && lines_below.is_empty();
+    let is_last_name_cut = ends_inside_status && ends_with_short_name(&summary, &text);
+    if is_last_name_cut || daemon_count.is_some_and(|count| count != summary.mons.len()) {
+        // The quorum is still known if only the list of the other monitors is in doubt.
+        let monmap_size = daemon_count?;
+        if text_after(&text, "out of quorum:").is_none() {
+            return Some(Err(cut_off_error()));
+        }
+        summary.mons.retain(|mon| mon.is_up == Some(true));
+        return Some(Ok(ParsedOutput::without_listing(summary.partial_quorum(monmap_size), cut_off_error())));
+    }
 
     let fsid = lines.lines_above(40).find_map(|line| line.trim_start().strip_prefix("id: "));
     summary.fsid = fsid.map(|fsid| fsid.trim().to_owned());
@@ -43,7 +51,8 @@ fn ends_with_short_name(summary: &Summary, text: &str) -> bool {
     is_shorter && remove_whitespace(text).ends_with(&last.name)
 }
 
-/// Returns the monitors and the text after the last field, or `None` if a name may be cut.
+/// Returns the monitors and the text after the last field, or `None` if a member's name may be cut. Omits
+/// the monitors that are out of quorum if one of their names may be.
 fn parse_members(text: &str, daemon_count: Option<usize>) -> Option<(Summary, &str)> {
     let quorum_text = text_after(text, ", quorum")?;
     let (members, rest) = read_names(quorum_text, &[])?;
@@ -58,8 +67,8 @@ fn parse_members(text: &str, daemon_count: Option<usize>) -> Option<(Summary, &s
     let mut mons: Vec<ListedMon> = members.iter().map(|name| ListedMon::new(name, Some(true))).collect();
     if daemon_count != Some(members.len())
         && let Some(list) = text_after(rest, "out of quorum:")
+        && let Some((names, after_names)) = read_names(list, &members)
     {
-        let (names, after_names) = read_names(list, &members)?;
         mons.extend(names.iter().map(|name| ListedMon::new(name, Some(false))));
         rest = after_names;
     }
