@@ -85,7 +85,8 @@ fn a_failure_below_a_healthy_status_is_a_warning() {
 
 #[test]
 fn a_healthy_status_below_a_failure_ends_it() {
-    for (failure, _) in failures() {
+    // `members.rs` covers a journal that ends with a kill, which only a later start ends.
+    for (failure, _) in failures().into_iter().filter(|(failure, _)| !failure.contains(SERVICE_FAILED)) {
         let health = "$ ceph health detail\nHEALTH_OK\n";
         for parts in [["", &failure, HEALTHY], [HEALTHY, &failure, HEALTHY], [HEALTHY, &failure, health]] {
             let text = parts.concat();

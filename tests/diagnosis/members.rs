@@ -21,11 +21,16 @@ fn log(entries: &[(u32, &str)]) -> String {
     entries.iter().map(format_entry).collect()
 }
 
-/// Returns `text` below the status, and in a file of its own before and after it.
-fn beside_status(text: &str) -> [Vec<File>; 3] {
+/// Returns `text` above and below the status, both in one paste and in a file of its own.
+fn beside_status(text: &str) -> [Vec<File>; 4] {
     let status: File = ("status.txt".into(), STATUS.into());
     let other: File = ("output.txt".into(), text.into());
-    [pasted(&[STATUS, text].concat()), vec![status.clone(), other.clone()], vec![other, status]]
+    [
+        pasted(&[STATUS, text].concat()),
+        pasted(&[text, STATUS].concat()),
+        vec![status.clone(), other.clone()],
+        vec![other, status],
+    ]
 }
 
 #[test]
@@ -79,9 +84,6 @@ fn an_election_that_has_ended_or_may_have_is_not_a_finding() {
             assert!(report.shows_no_fault, "{}", report.to_markdown(Lang::En));
         }
     }
-
-    let status_below = log(&[(0, CALL), (0, BUMP)]) + STATUS;
-    assert!(diagnose_files(&pasted(&status_below)).shows_no_fault);
 }
 
 #[test]
@@ -162,5 +164,23 @@ fn a_kill_that_ends_the_journal_is_not_ended_by_a_containers_utc() {
     let next_day = container_log.replace("12-30", "12-31");
     for files in [separate(&(kill.clone() + &start), &container_log), separate(&kill, &next_day)] {
         assert!(diagnose_files(&files).findings.iter().all(|finding| finding.cause == "interruption"), "{files:?}");
+    }
+}
+
+#[test]
+fn a_kill_that_ends_the_journal_is_a_finding_wherever_the_status_is() {
+    let start = "Dec 30 06:30:10 b systemd[1]: Started Ceph cluster monitor daemon.\n";
+    for message in [
+        "systemd[1]: ceph-mon@b.service: Main process exited, code=killed, status=9/KILL",
+        "systemd: ceph-mon@b.service: main process exited, code=killed, status=9/KILL",
+        "systemd[1]: ceph-mon@b.service: Failed with result 'exit-code'.",
+    ] {
+        let kill = format!("Dec 30 06:30:00 b {message}\n");
+        for files in beside_status(&kill) {
+            assert_eq!(faults_in(&diagnose_files(&files)), ["disagreement b"], "{files:?}");
+        }
+
+        let report = diagnose_files(&pasted(&[&kill, start, STATUS].concat()));
+        assert!(report.findings.iter().all(|finding| finding.cause == "interruption"), "{report:#?}");
     }
 }

@@ -115,7 +115,7 @@ impl History<'_, '_> {
         } else {
             FailureKind::of(line)?
         };
-        if self.has_later_status(line) {
+        if self.has_later_status(line, kind) {
             return None;
         }
 
@@ -142,7 +142,7 @@ impl History<'_, '_> {
     }
 
     /// Whether status output is known to be newer than `line`, by its position or by its election epoch.
-    fn has_later_status(&self, line: &Observation) -> bool {
+    fn has_later_status(&self, line: &Observation, kind: FailureKind) -> bool {
         if self.has_later(line, |fact| matches!(fact, Fact::Answer(_))) {
             return true;
         }
@@ -157,10 +157,19 @@ impl History<'_, '_> {
         let later_claims = self.claims.iter().filter(|claim| is_newer(claim.observation, line));
         let first_later_epoch = later_claims.filter_map(|claim| claim.epoch).min();
 
+        let is_order_enough = !self.outlasts_cluster_status(line, kind);
         self.statuses().any(|status| {
             let has_later_epoch = status.epoch.zip(first_later_epoch).is_some_and(|(epoch, first)| epoch > first);
-            has_later_ok || status.observation.is_after(line) || has_later_epoch
+            has_later_epoch || (is_order_enough && (has_later_ok || status.observation.is_after(line)))
         })
+    }
+
+    /// Whether a log ends with this failure, which a status below it may not show yet: the other monitors take about
+    /// 10 s to notice one. A clean shutdown is left to the rule for maintenance.
+    fn outlasts_cluster_status(&self, line: &Observation, kind: FailureKind) -> bool {
+        let is_kill = line.is_message(Message::Exited) || line.is_message(Message::OutOfMemory);
+        let is_final_kill = is_kill && line.period.is_some() && !self.is_running_after(line);
+        is_final_kill || matches!(kind, FailureKind::Stuck | FailureKind::FinalAbsence)
     }
 
     fn has_later(&self, line: &Observation, predicate: impl Fn(&Fact) -> bool) -> bool {
