@@ -184,3 +184,13 @@ fn a_kill_that_ends_the_journal_is_a_finding_wherever_the_status_is() {
         assert!(report.findings.iter().all(|finding| finding.cause == "interruption"), "{report:#?}");
     }
 }
+
+#[test]
+fn a_journal_that_ends_with_a_clean_stop_is_a_finding() {
+    let fsid = "6c2d9e40-1b7a-4c55-8e13-90af47d2b6c1";
+    for unit in [format!("Ceph mon.b for {fsid}"), format!("ceph-{fsid}@mon.b.service"), "ceph-mon@b.service".into()] {
+        let stop = format!("Dec 30 06:30:00 b systemd[1]: Stopping {unit}...\n");
+        assert_eq!(faults_in(&diagnose_files(&pasted(&[STATUS, &stop].concat()))), ["disagreement b"], "{stop}");
+        assert!(diagnose_files(&pasted(&[STATUS, &stop.replace("mon", "mgr")].concat())).findings.is_empty(), "{stop}");
+    }
+}

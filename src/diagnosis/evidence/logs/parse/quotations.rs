@@ -16,6 +16,8 @@ const QUOTATIONS: &[(&str, &str)] = &[
     ("starting mon.", "starting ... rank ..."),
     ("Started Ceph mon.", "Started Ceph ..."),
     ("Started ceph-", "Started ..."),
+    ("Stopping Ceph mon.", "Stopping Ceph ..."),
+    ("Stopping ceph-", "Stopping ..."),
     ("*** Caught signal (", "*** Caught signal (...)"),
     ("(ceph-mon)", "process ... (ceph-mon)"),
     ("FAILED ceph_assert(", "FAILED ceph_assert(...)"),

@@ -229,17 +229,20 @@ pub(super) static ROWS: &[Row] = &[
     event(Host, 0, "..", "`Started ceph-`mon@{mon}.service", E::UnitStarted)
         .with_message(ServiceStarted, Parsed(values::parse_unit_line)),
     event(Host, 0, "..", "Started ceph-{text}@mon.{mon}.service", E::UnitStarted),
-    event(Host, 0, "..", "Stopping Ceph mon.{mon} for ", E::Terminated),
-    event(Host, 0, "..", "Stopping Ceph cluster monitor daemon", E::Terminated),
-    event(Host, 0, "..", "Stopping ceph-mon@{mon}.service", E::Terminated),
+    event(Host, 0, "..", "`Stopping Ceph mon.`{mon} for ", E::Terminated)
+        .with_message(Terminated, Parsed(values::parse_unit_line)),
+    event(Host, 0, "..", "Stopping Ceph cluster monitor daemon", E::Terminated).with_message(Terminated, Writer),
+    event(Host, 0, "..", "`Stopping ceph-`mon@{mon}.service", E::Terminated)
+        .with_message(Terminated, Parsed(values::parse_unit_line)),
     event(Host, 0, "..", "Stopping ceph-{text}@mon.{mon}.service", E::Terminated),
     event(Host, 0, "..", "ceph-mon@{mon}.service: Main process exited, ", E::Exited),
     event(Host, 0, "..", "ceph-{text}@mon.{mon}.service: Main process exited, ", E::Exited),
     event(Host, 0, "..", "Started snap.microceph.mon.service", E::UnitStarted).with_message(ServiceStarted, Writer),
     event(Host, 0, "..", "Started Service for snap application microceph.mon", E::UnitStarted)
         .with_message(ServiceStarted, Writer),
-    event(Host, 0, "..", "Stopping snap.microceph.mon.service", E::Terminated),
-    event(Host, 0, "..", "Stopping Service for snap application microceph.mon", E::Terminated),
+    event(Host, 0, "..", "Stopping snap.microceph.mon.service", E::Terminated).with_message(Terminated, Writer),
+    event(Host, 0, "..", "Stopping Service for snap application microceph.mon", E::Terminated)
+        .with_message(Terminated, Writer),
     event(Host, 0, "..", "snap.microceph.mon.service: Main process exited, ", E::Exited),
     event(Host, 0, "..", "{text}Killed process {n} `(ceph-mon)`", E::OutOfMemory)
         .with_message(OutOfMemory, Parsed(values::parse_oom_kill)),
