@@ -40,6 +40,7 @@ fn a_log_that_ends_out_of_quorum_is_a_finding_that_names_the_state() {
     for (entries, title) in [
         (&[(0, ELECTING), (3_810, ELECTING)][..], "in a long election"),
         (&[(0, CALL), (0, BUMP)], "in repeated election rounds"),
+        (&[(0, CALL), (0, BUMP), (0, ELECTING)], "in repeated election rounds"),
         (&[(0, VICTORY), (1_800, CALL), (1_805, CALL)], "in a long election"),
         (&[(0, VICTORY), (1_800, CALL), (1_830, CALL)], "in a long election"),
         (&[(0, VICTORY), (1_800, PROBING)], "while the monitor is probing"),
@@ -192,5 +193,23 @@ fn a_journal_that_ends_with_a_clean_stop_is_a_finding() {
         let stop = format!("Dec 30 06:30:00 b systemd[1]: Stopping {unit}...\n");
         assert_eq!(faults_in(&diagnose_files(&pasted(&[STATUS, &stop].concat()))), ["disagreement b"], "{stop}");
         assert!(diagnose_files(&pasted(&[STATUS, &stop.replace("mon", "mgr")].concat())).findings.is_empty(), "{stop}");
+    }
+}
+
+#[test]
+fn a_cluster_log_that_ends_in_a_long_election_is_a_finding() {
+    let entry = |secs: u32, message: &str| {
+        format!("2026-12-30T10:00:{secs:02}.000000+0000 mon.b (mon.1) {secs} : cluster [INF] {message}\n")
+    };
+    let calls: String = (0..8).map(|round| entry(5 * round, "mon.b calling monitor election")).collect();
+    for files in beside_status(&calls) {
+        let report = diagnose_files(&files);
+        assert_eq!(faults_in(&report), ["log_ends_out_of_quorum"], "{report:#?}");
+        assert!(report.findings[0].when.as_ref().is_some_and(|when| when.text.contains("10:00:00")), "{report:#?}");
+    }
+
+    let victory = entry(40, "mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)");
+    for files in beside_status(&(calls + &victory)) {
+        assert!(diagnose_files(&files).findings.iter().all(|finding| finding.cause != "log_ends_out_of_quorum"));
     }
 }

@@ -99,6 +99,7 @@ phrases! {
     LogEndsInState = "the log of {mons} ends while the monitor is {state}",
     LogEndsInRepeatedRounds = "the log of {mons} ends in repeated election rounds",
     LogEndsInLongElection = "the log of {mons} ends in a long election",
+    LogEndsWithoutWinner = "the logs end in an election that has had no winner for {span}",
     LogEndsOutOfQuorumLikely = "The monitor's last logged state is {state}, and no later line shows it in a quorum. \
         The quorum in this report may be older than that state.",
     RivalQuorum = "the input also shows a different quorum ({members}), which may be the newer one",

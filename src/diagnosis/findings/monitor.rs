@@ -15,7 +15,7 @@ const SECOND_US: i64 = 1_000_000;
 /// most.
 const MIN_STUCK_DURATION_US: i64 = 20 * SECOND_US;
 /// An election that is shorter than this may be an ordinary one.
-const MIN_LONG_ELECTION_US: i64 = 9 * SECOND_US;
+pub(super) const MIN_LONG_ELECTION_US: i64 = 9 * SECOND_US;
 /// The longest time for which a monitor keeps logging after a fatal error.
 const MAX_EXIT_DELAY_US: i64 = 30 * SECOND_US;
 /// The longest time for which a monitor keeps its role after it has logged a signal to stop.
@@ -200,7 +200,7 @@ impl<'a> Monitor<'a> {
         if state.in_quorum() || has_joined {
             return None;
         }
-        if state != State::Electing {
+        if state != State::Electing || self.stuck_state().is_some() {
             return Some((line, state));
         }
 

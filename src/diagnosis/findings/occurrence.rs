@@ -14,7 +14,7 @@ use super::rules::{FindingRole, Rule, RuleMatch};
 use super::wording::format_duration;
 use super::{Cause, Options};
 use crate::evidence::logs::TimeBounds;
-use crate::evidence::observation::{Fact, Message, Observation, Period};
+use crate::evidence::observation::{Election, Fact, Message, Observation, Period};
 use crate::evidence::timeline::ClusterChange;
 
 /// How long a monitor can keep logging its state after the first line of a fault.
@@ -162,8 +162,8 @@ pub(super) fn find(cluster: &Cluster<'_>, rule_match: &RuleMatch<'_>, options: &
     let sightings = find_sightings(cluster, rule_match);
     let strongest = sightings.first()?;
     let mut period = span_of(&sightings)?;
-    // For a single election, report only the time at which it ended.
-    if matches!(sightings[..], [Sighting { fact: Fact::Election(_), .. }]) {
+    // For a single victory, report only the time at which it ended.
+    if matches!(sightings[..], [Sighting { fact: Fact::Election(Election { leader: Some(_), .. }), .. }]) {
         period = Period::at(period.last);
     }
 

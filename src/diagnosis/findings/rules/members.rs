@@ -8,9 +8,10 @@ use super::steps::{GET_CURRENT_STATUS, QUERY_AGAIN, READ_JOURNAL};
 use super::{Context, Detection, Detector, Rule};
 use crate::evidence::detail::Detail;
 use crate::evidence::logs::Kind;
-use crate::evidence::observation::Fact;
+use crate::evidence::observation::{Election, Fact};
 use crate::findings::Cause;
-use crate::findings::monitor::Monitor;
+use crate::findings::monitor::{MIN_LONG_ELECTION_US, Monitor};
+use crate::findings::wording::format_duration;
 
 /// The time that is allowed for between printing a status and listing the pods.
 const MAX_LISTING_DELAY_SECS: u64 = 45;
@@ -24,6 +25,12 @@ pub(super) const RULES: &[Rule] = &[
     )
     .explains(&[Kind::Outside, Kind::NoMajority])
     .with_likely_cause(Phrase::LogEndsOutOfQuorumLikely),
+    Rule::warning(
+        Cause::LogEndsOutOfQuorum,
+        Phrase::LogEndsWithoutWinner,
+        Detector::Cluster(|context| Vec::from_iter(detect_open_election(context))),
+        &[GET_CURRENT_STATUS],
+    ),
     Rule::warning(
         Cause::Restarted,
         Phrase::Restarted,
@@ -54,6 +61,23 @@ fn detect_final_absence<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
         title = if has_repeated { Phrase::LogEndsInRepeatedRounds } else { Phrase::LogEndsInLongElection };
     }
     Some(Detection::for_monitor(monitor, Observed, evidence)?.with_title(title).with("state", state.name()))
+}
+
+/// Detects a long election at the end of the cluster log, which shows no monitor's state.
+fn detect_open_election<'a>(context: &Context<'a, '_>) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    let has_own_logs = cluster.monitors.iter().any(|monitor| monitor.log_end().is_some());
+    if has_own_logs || context.has_faults() {
+        return None;
+    }
+
+    let election = cluster.observations.iter().rfind(|line| matches!(line.fact, Fact::Election(_)))?;
+    let duration_us = election.period?.duration_us();
+    let is_open = matches!(election.fact, Fact::Election(Election { leader: None, .. }));
+    if !is_open || duration_us < MIN_LONG_ELECTION_US || !cluster.is_recent(election, MIN_LONG_ELECTION_US) {
+        return None;
+    }
+    Some(Detection::new(Vec::new(), Observed, vec![election]).with("span", format_duration(duration_us as f64 / 1e6)))
 }
 
 /// Detects a member that has been running for less time than the quorum has existed.

@@ -246,7 +246,10 @@ impl StateTracker {
             if current_state.at() <= at {
                 current_state.source = make_source();
                 // Keep the reason for probing. The period shows whether the monitor has been probing for long.
-                if state != State::Probing || at.is_none() {
+                let is_probing = state == State::Probing && at.is_some();
+                // A round logs further lines as it starts.
+                let is_same_round = detail.is_none() && is_same_moment(current_state, at);
+                if !is_probing && !is_same_round {
                     current_state.detail = detail.map(Box::new);
                 }
             }
@@ -316,4 +319,8 @@ fn is_new_election(current_state: &Observation, at: Option<Instant>) -> bool {
     let (Some(period), Some(at)) = (current_state.period, at) else { return false };
     let gap_us = at.since(period.last).max(period.first.since(at));
     current_state.fact == Fact::State(State::Electing) && gap_us > MAX_ELECTION_GAP_US
+}
+
+fn is_same_moment(current_state: &Observation, at: Option<Instant>) -> bool {
+    current_state.at().zip(at).is_some_and(|(last_at, at)| at.since(last_at) < MAX_LINE_DISORDER_US)
 }
