@@ -98,6 +98,8 @@ fn a_start_since_the_quorum_formed_is_a_finding_that_quotes_the_row() {
         ("9d", pod("1 (3d4h ago)   41d"), true),
         ("9d", pod("0   5m30s"), true),
         ("9d", daemon("20s"), true),
+        ("unknown", pod("96 (50s ago)   41d"), true),
+        ("unknown", pod("96 (3h ago)   41d"), false),
         ("76s", pod("1 (5m2s ago)   41d"), false),
         ("9d", pod("3 (9d ago)   41d"), false),
         ("30m", pod("3 (30m ago)   41d"), false),

@@ -93,8 +93,8 @@ phrases! {
     Disagreement = "{mons} is listed in the quorum, but may have just stopped",
     DisagreementRestarted = "{mons} is listed in the quorum, but may have restarted since",
     Restarted = "{mons} has restarted, possibly since the quorum formed",
-    RestartedLikely = "The quorum is about as old as the monitor's last start, or older. A monitor that rejoins causes \
-        an election, so this one may not have rejoined, or the status may be out of date. In a pod, the container that \
+    RestartedLikely = "A monitor that rejoins causes an election, and the status does not prove that one followed this \
+        start. The monitor may not have rejoined, or the status may be out of date. In a pod, the container that \
         restarted can also be a sidecar.",
     LogEndsInState = "the log of {mons} ends while the monitor is {state}",
     LogEndsInRepeatedRounds = "the log of {mons} ends in repeated election rounds",

@@ -15,6 +15,8 @@ use crate::findings::wording::format_duration;
 
 /// The time that is allowed for between printing a status and listing the pods.
 const MAX_LISTING_DELAY_SECS: u64 = 45;
+/// How long a container's restart is reported if the quorum's age is unknown.
+const MAX_RECENT_EXIT_SECS: u64 = 600;
 
 pub(super) const RULES: &[Rule] = &[
     Rule::warning(
@@ -87,8 +89,13 @@ fn detect_restart<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     let quorum = context.cluster.quorum()?;
 
     // A planned start just before the quorum formed is normal, but a container that has exited may do so again.
-    let margin_secs = if uptime.follows_exit { MAX_LISTING_DELAY_SECS } else { 0 };
-    let is_recent = uptime.max_secs <= quorum.age_secs.unwrap_or_default().saturating_add(margin_secs);
+    let max_uptime_secs = match (quorum.age_secs, uptime.follows_exit) {
+        (Some(age_secs), false) => age_secs,
+        (Some(age_secs), true) => age_secs.saturating_add(MAX_LISTING_DELAY_SECS),
+        (None, true) => MAX_RECENT_EXIT_SECS,
+        (None, false) => return None,
+    };
+    let is_recent = uptime.max_secs <= max_uptime_secs;
     if !is_recent || !is_presumed_member(context, monitor) {
         return None;
     }
