@@ -72,6 +72,15 @@ fn text_that_is_not_recognized_changes_nothing() {
 }
 
 #[test]
+fn a_warning_that_is_not_recognized_withholds_no_simulation() {
+    let [expected, variant] =
+        ["", "[WRN] mon.b has a new problem"].map(|line| build_case(&pasted(&[STATUS, line].concat())).named);
+    let [expected_report, report] = [&expected, &variant].map(|variant| variant.report(Method::Packages));
+    assert_eq!((report.findings.len(), report.predictions.len()), (1, 2));
+    assert_eq!((&report.predictions, &variant.simulations), (&expected_report.predictions, &expected.simulations));
+}
+
+#[test]
 fn a_later_status_that_fails_to_parse_makes_the_quorum_unknown() {
     let two_of_three = MON_STAT.replace("0,1,2 a,b,c", "0,1 a,b");
     for later_status in [

@@ -9,10 +9,10 @@ use monscope_core::text::{Lang, LocalizedText, Phrase};
 use serde::Serialize;
 
 use super::{QuorumSummary, Report};
-use crate::findings::Cause;
 use crate::findings::quorum::QuorumState;
 use crate::findings::risk::QuorumRisk;
 use crate::findings::wording::{name, names};
+use crate::findings::{Cause, Severity};
 
 /// How long a restarted daemon is down. Keep in sync with the phrases `PredictedRestart` and `DiagnosisRestart`.
 const RESTART_DOWNTIME: Span = Span::from_secs(5);
@@ -124,7 +124,10 @@ pub(super) fn for_report(report: &Report, scenario: &Scenario, lang: Lang) -> Ve
         return Vec::new();
     }
 
-    if report.shows_no_fault {
+    // The simulator has no disk faults, so it would show a successful restart where a real one may fail.
+    let has_error = report.findings.iter().any(|finding| finding.severity == Severity::Error);
+    let is_full = report.quorum.monitors == Some(report.quorum.members.len());
+    if is_full && !has_error {
         return predict_restarts(&report.quorum, scenario, lang);
     }
     Vec::from_iter(predict_recovery(report, scenario, down, lang))
@@ -132,7 +135,7 @@ pub(super) fn for_report(report: &Report, scenario: &Scenario, lang: Lang) -> Ve
 
 fn predict_restarts(quorum: &QuorumSummary, scenario: &Scenario, lang: Lang) -> Vec<Prediction> {
     let would_mislead = quorum.risk.as_ref().is_some_and(QuorumRisk::would_simulation_mislead);
-    if quorum.is_from_log || would_mislead {
+    if quorum.is_from_log || quorum.is_status_in_doubt || would_mislead {
         return Vec::new();
     }
 

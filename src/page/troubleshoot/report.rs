@@ -203,8 +203,9 @@ fn monitor_row(monitor: &MonitorStatus) -> Html {
 fn simulations_section(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Html {
     let lang = page.lang;
     // The rows already state the time to recover with each fix, and the outage from restarting each member.
-    let has_fix = variant.simulations.iter().any(|simulation| simulation.kind == SimulationKind::Fix);
-    let predictions = if has_fix || report.shows_no_fault { &[] } else { report.predictions.as_slice() };
+    let states_times =
+        |simulation: &Simulation| matches!(simulation.kind, SimulationKind::Fix | SimulationKind::Monitor);
+    let predictions = if variant.simulations.iter().any(states_times) { &[] } else { report.predictions.as_slice() };
     if variant.simulations.is_empty() && predictions.is_empty() {
         return Html::default();
     }
