@@ -100,8 +100,8 @@ class Lab(unittest.TestCase):
     def test_a_cut_link_causes_a_storm_only_with_the_classic_strategy(self) -> None:
         # Before 18.2.8, monitors may not ping each other until a second election: see docs/accuracy.md.
         scenario = "monitors 3\nedition modern\nat 1s quorum enter 0\nat 8s cut 0 - 1\n"
-        scenario += "expect by 55s elections >= 3 from 8s to 55s\n"
-        classic, connectivity = (self.start(f"{scenario}strategy {it}", "55s") for it in ("classic", "connectivity"))
+        classic = self.start(f"{scenario}strategy classic\nexpect by 55s elections >= 3 from 8s to 55s", "55s")
+        connectivity = self.start(f"{scenario}strategy connectivity", "55s")
         self.assertEqual(self.finish(classic)["expectations"][0]["status"], "met")
         self.assertEqual(self.finish(connectivity)["real"]["victories"][-1]["leader"], "c")
 
