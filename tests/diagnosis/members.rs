@@ -215,3 +215,10 @@ fn a_cluster_log_that_ends_in_a_long_election_is_a_finding() {
         assert!(diagnose_files(&files).findings.iter().all(|finding| finding.cause != "log_ends_out_of_quorum"));
     }
 }
+
+#[test]
+fn a_full_disk_that_another_program_reports_is_not_a_store_error() {
+    for files in beside_status("E: Write error - write (28: No space left on device)\n") {
+        assert_eq!(faults_in(&diagnose_files(&files)), [""; 0]);
+    }
+}

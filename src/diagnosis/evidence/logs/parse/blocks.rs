@@ -297,7 +297,7 @@ impl BlockTracker {
             } else if observation.is_about(UNNAMED_MONITOR) {
                 self.attributed.add(observation);
             } else if is_store_error(&observation) {
-                // Any other observation about `ANY_DAEMON` is dropped, because it may not come from a monitor.
+                // Of the observations about `ANY_DAEMON`, keep only store errors, and attribute them to no monitor.
                 let fact = Fact::Message(Message::UnattributedStoreError, None);
                 self.attributed.add(Observation { fact, monitors: Vec::new(), ..observation });
             }
@@ -323,11 +323,10 @@ fn is_command_reply(observation: &Observation) -> bool {
 }
 
 fn is_store_error(observation: &Observation) -> bool {
-    use Message::{DiskFull, StoreCorrupt, StoreMissing};
     let text = observation.source.text.quotation();
-    matches!(observation.fact, Fact::Message(DiskFull | StoreCorrupt | StoreMissing, _))
-        || text.starts_with("rocksdb:")
-        || text.starts_with("leveldb:")
+    // Any program can report a full disk, but only the database calls that an `IO error`.
+    let is_from_database = text.starts_with("rocksdb:") || text.starts_with("leveldb:") || text.contains("IO error: ");
+    is_from_database || matches!(observation.fact, Fact::Message(Message::StoreCorrupt | Message::StoreMissing, _))
 }
 
 fn with_writer(mut observation: Observation, writer: &str) -> Observation {
