@@ -7,7 +7,7 @@ use monscope_core::input::instant::Instant;
 use monscope_core::mon::State;
 use monscope_core::status_import::cluster::ClusterView;
 
-use super::monitor::{FATAL_MESSAGES, Monitor, is_check_cleared};
+use super::monitor::{FATAL_MESSAGES, Monitor, is_check_cleared, is_newer};
 use crate::evidence::observation::{Fact, Message, Observation, QuorumClaim};
 
 /// A line that is older than this at the end of the logs is no longer considered current.
@@ -86,12 +86,6 @@ pub(super) fn find<'a>(
     monitor.observations.iter().copied().filter_map(to_failure).collect()
 }
 
-/// Whether `other` is known to be newer than `line`. A log that was pasted below undated output may be older than it.
-fn is_newer(other: &Observation, line: &Observation) -> bool {
-    let may_be_old_log = other.period.is_some() && line.period.is_none() && !other.updates(line);
-    other.is_after(line) && !may_be_old_log
-}
-
 /// The evidence that can show the end of a monitor's failure.
 struct History<'a, 'b> {
     monitor: &'b Monitor<'a>,
@@ -160,7 +154,8 @@ impl History<'_, '_> {
         let is_order_enough = !self.outlasts_cluster_status(line, kind);
         self.statuses().any(|status| {
             let has_later_epoch = status.epoch.zip(first_later_epoch).is_some_and(|(epoch, first)| epoch > first);
-            has_later_epoch || (is_order_enough && (has_later_ok || status.observation.is_after(line)))
+            let is_below = has_later_ok || status.observation.is_after(line);
+            has_later_epoch || (is_order_enough && is_below)
         })
     }
 
@@ -182,12 +177,7 @@ impl History<'_, '_> {
 
     /// Whether the logs show the monitor in a quorum after `line`.
     fn has_logged_return(&self, line: &Observation) -> bool {
-        let has_later_role =
-            self.log.logged_state().is_some_and(|(evidence, state)| state.in_quorum() && is_newer(evidence, line));
-
-        // A role just after an exit may still come from the old process, so require that `line` is superseded too.
-        (has_later_role && self.log.is_superseded(line))
-            || self.monitor.last_joined_election.is_some_and(|election| is_newer(election, line))
+        self.log.return_after(line).is_some()
             || self.has_later(line, |fact| matches!(fact, Fact::Message(Message::BackInQuorum, _)))
     }
 

@@ -226,8 +226,11 @@ impl<'a> Monitor<'a> {
             _ => false,
         };
 
-        let mut candidates = all_observations.iter().filter(shows_duration);
-        candidates.find(|other| other.at() >= Some(start)).or(is_long(line).then_some(line))
+        let timeline_evidence = all_observations.iter().filter(shows_duration).find(|other| other.at() >= Some(start));
+        if timeline_evidence.is_some() {
+            return timeline_evidence;
+        }
+        is_long(line).then_some(line)
     }
 
     /// Returns the occurrences of these messages that newer evidence has not superseded.
@@ -262,13 +265,13 @@ impl<'a> Monitor<'a> {
     /// the cluster does not count, because it can list a monitor that has just stopped.
     pub(crate) fn return_after(&self, departure: &Observation) -> Option<&'a Observation> {
         if let Some(election) = self.last_joined_election
-            && election.is_after(departure)
+            && is_newer(election, departure)
         {
             return Some(election);
         }
         if let Some((line, answer)) = self.status_answer()
             && answer.state.in_quorum()
-            && line.is_after(departure)
+            && is_newer(line, departure)
         {
             return Some(line);
         }
@@ -276,7 +279,7 @@ impl<'a> Monitor<'a> {
         // A role just after an exit may still come from the old process, so require that the exit is superseded too.
         let (line, state) = self.logged_state()?;
         let has_returned =
-            state.in_quorum() && line.is_after(departure) && self.without_status().is_superseded(departure);
+            state.in_quorum() && is_newer(line, departure) && self.without_status().is_superseded(departure);
         has_returned.then_some(line)
     }
 
@@ -390,6 +393,12 @@ impl<'a> Monitor<'a> {
         }
         Some((observation, state))
     }
+}
+
+/// Whether `other` is known to be newer than `line`. A log that was pasted below undated output may be older than it.
+pub(super) fn is_newer(other: &Observation, line: &Observation) -> bool {
+    let may_be_old_log = other.period.is_some() && line.period.is_none() && !other.updates(line);
+    other.is_after(line) && !may_be_old_log
 }
 
 /// Whether `line` follows `earlier` by more than `margin_us`. Without timestamps, the order in the file decides.
