@@ -85,10 +85,7 @@ fn an_unrecognized_problem_is_a_finding() {
 fn other_health_checks_are_reported_without_calling_the_monitors_healthy() {
     for check in ["HEALTH_ERR 1 full osd(s)", "HEALTH_WARN 1 daemons have recently crashed"] {
         let text = render_markdown(&pasted(&(healthy_status(10) + check)));
-        assert!(
-            text.contains("no fault of the monitors in the input") && text.contains("health checks about"),
-            "{text}"
-        );
+        assert!(text.contains("no monitor fault in the input") && text.contains("health checks about"), "{text}");
     }
 }
 

@@ -74,7 +74,7 @@ fn each_case_gets_its_expected_faults_and_advice() {
         (
             "healthy-monitors-no-osds.txt",
             "",
-            &["no fault of the monitors", "OSDs, which monscope does not diagnose"],
+            &["no monitor fault", "OSDs, which monscope does not diagnose"],
             &["systemctl"],
         ),
     ];

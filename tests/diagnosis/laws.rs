@@ -108,7 +108,8 @@ fn check_no_certification(report: &Report) {
         assert!(!relies_on_ok_to_stop || step.text.contains("check in the troubleshooting guide"), "law 5: {step:?}");
     }
 
-    assert_eq!(text.contains("recognized no fault"), report.shows_no_fault, "law 5: {text}");
+    let says_no_fault = text.contains("recognized no fault") || text.contains("recognized no monitor fault");
+    assert_eq!(says_no_fault, report.shows_no_fault, "law 5: {text}");
     if report.shows_no_fault {
         assert!(text.contains("only the lines that it recognized, and cannot know what has happened"), "law 5: {text}");
         let mut steps = report.findings.iter().flat_map(|finding| &finding.next).chain(&report.next);

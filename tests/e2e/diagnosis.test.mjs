@@ -19,7 +19,7 @@ test("a report on healthy input states its limits, opens the guide, and simulate
     assert.match(await costs.last().textContent(), /^Stop mon\.a/, "the leader last");
     assert.equal(await diagnosis.getByText(/5 s of downtime/).count(), 5, "each time is stated once");
 
-    await diagnosis.getByRole("button", { name: "Open the guide for restarts" }).click();
+    await diagnosis.getByRole("button", { name: "Open the restart guide" }).click();
     await diagnosis.getByText("To replace a working monitor").waitFor();
     const focused = await diagnosis.locator(":focus").textContent();
     assert.equal(focused, "Restart, upgrade, add or remove a monitor");

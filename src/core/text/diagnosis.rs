@@ -29,7 +29,7 @@ phrases! {
     DiagnosisNoSpare = "If one more monitor fails, the cluster will lose quorum.",
     SummaryNewestStatus = "This is what the newest status in the input shows.",
     SummaryNoFault = "monscope recognized no fault in the input.",
-    SummaryNoMonitorFault = "monscope recognized no fault of the monitors in the input.",
+    SummaryNoMonitorFault = "monscope recognized no monitor fault in the input.",
     SummaryLimits = "It checked only the lines that it recognized, and cannot know what has happened since. For \
         restarts, see the troubleshooting guide \"Restart, upgrade, add or remove a monitor\".",
     SummaryDamagedStatus = "monscope could not parse a later status at line {line} of {file}. Diagnose a fresh status.",

@@ -219,9 +219,9 @@ phrases! {
     Unexplained = "monscope did not recognize or cannot explain some of the input, which may show a monitor fault",
     Maintenance = "{mons} was stopped cleanly and has rejoined; this is not a fault",
     MaintenancePlural = "{mons} were stopped cleanly and have rejoined; this is not a fault",
-    MaintenanceUnconfirmed = "{mons} was stopped cleanly, and no line shows its return",
-    MaintenanceUnconfirmedLikely = "The quorum lists the monitor, but that does not show its return: a status can list \
-        a monitor for about 10 s after it has stopped.",
+    MaintenanceUnconfirmed = "{mons} was stopped cleanly, and no line confirms that it is back in quorum",
+    MaintenanceUnconfirmedLikely = "The quorum includes the monitor, but a status can list a monitor for about 10 s \
+        after it has stopped.",
 
     NoLeaderDisputed = "{mons} were running without a leader, according to some of the files",
     StoreMismatch = "a scrub found that the stores of {mons} differ",

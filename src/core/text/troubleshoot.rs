@@ -60,7 +60,7 @@ phrases! {
     CaseLogTab = "Event log",
     CaseFindings = "Findings",
     CaseNextSteps = "Next steps",
-    CaseRestartGuide = "Open the guide for restarts",
+    CaseRestartGuide = "Open the restart guide",
     CaseLikely = "Likely explanation: {likely}",
     CaseQuotes = "Evidence ({count})",
     CaseEvents = "Events in the logs",
