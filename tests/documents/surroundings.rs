@@ -433,3 +433,27 @@ fn no_line_of_a_built_in_scenario_or_lesson_is_skipped() {
         assert_eq!(open(&fenced).map(|(_, warnings)| warnings), Ok(Vec::new()), "{text}");
     }
 }
+
+#[test]
+fn front_matter_and_other_languages_are_skipped_beside_a_plain_fence() {
+    let expected = read(BODY);
+    let json = format!("```json\n{}\n```", expected.to_json());
+    let fences = ["", "text", "monscope"].map(|tag| format!("```{tag}\n{BODY}\n```"));
+    for fence in fences.iter().chain([&json]) {
+        for text in [
+            format!("{fence}\n```python\nseed = 42\n```"),
+            format!("```mermaid\nsequenceDiagram\ntitle Failover\n```\n{fence}"),
+            format!("{fence}\n```console\n$ cat old.txt\nmonitors 3\n```"),
+            format!("```yaml\nmonitors: 3\n```\n{fence}"),
+            format!("---\ntitle: \"Failover\"\nseed: 4\n---\n{fence}"),
+            format!("+++\ntitle = \"Failover\"\n+++\n\n{fence}"),
+        ] {
+            let (scenario, warnings) = open(&text).expect(&text);
+            assert_eq!((&scenario, warnings.len()), (&expected, 1), "{text}");
+        }
+    }
+
+    // Without such a fence, the tag is only a guess by the person who pasted the scenario.
+    assert_eq!(open(&format!("```yaml\n{BODY}\n```")).map(|(scenario, _)| scenario), Ok(expected));
+    assert!(open(&format!("---\ntitle: x\n---\n{}\nat 30s kill a", fences[0])).is_err());
+}

@@ -24,7 +24,7 @@ const MAX_LISTED_RANGES: usize = 20;
 const MAX_JSON_OBJECTS: usize = 20;
 /// The field that gives the time of an action, a note or a question.
 const TIME_FIELD: &str = "\"at_ms\"";
-/// The language tags of code fences that can hold a scenario, besides `monscope`.
+/// The language tags of code fences that can hold a scenario, besides `json` and `monscope`.
 const PLAIN_TAGS: [&str; 5] = ["", "text", "txt", "plain", "plaintext"];
 
 /// The part of a document that is parsed as a scenario.
@@ -78,7 +78,11 @@ impl ScenarioText {
 
     /// Keeps the code blocks that are not clearly something else, or all lines if no block has statements.
     fn keep_fenced_statements(&mut self, lines: &[&str]) {
-        let blocks = code_blocks(lines);
+        // Other languages have lines that resemble statements, such as `seed = 42`, so their contents must not decide.
+        let body = without_front_matter(lines);
+        let body_blocks = code_blocks(&body);
+        let trusts_tags = body_blocks.iter().any(|block| !block.has_foreign_tag() && block.starts_scenario());
+        let blocks = if trusts_tags { body_blocks } else { code_blocks(lines) };
         if !blocks.iter().any(CodeBlock::has_statements) {
             self.text = lines.join("\n");
             return;
@@ -86,10 +90,11 @@ impl ScenarioText {
 
         let mut kept_lines = vec![""; lines.len()];
         let mut other_lines = lines.to_vec();
-        let mut unfenced_lines = lines.to_vec();
+        let mut unfenced_lines = if trusts_tags { body } else { lines.to_vec() };
         for block in &blocks {
             let has_statements = block.has_statements();
-            let is_kept = has_statements || !block.is_other_text();
+            let is_foreign = trusts_tags && block.has_foreign_tag();
+            let is_kept = !is_foreign && (has_statements || !block.is_other_text());
             if is_kept && !has_statements {
                 self.doubtful_lines.push(block.start + 1..block.start + 1 + block.lines.len());
             }
@@ -239,6 +244,16 @@ struct CodeBlock {
 }
 
 impl CodeBlock {
+    fn has_foreign_tag(&self) -> bool {
+        !PLAIN_TAGS.contains(&self.tag.as_str()) && !["json", "monscope"].contains(&self.tag.as_str())
+    }
+
+    /// Whether the block has a `monitors` statement, or a JSON scenario.
+    fn starts_scenario(&self) -> bool {
+        let has_monitors = self.lines.iter().any(|line| statement_keyword(line) == Some("monitors"));
+        self.has_statements() && (has_monitors || split_at_json_scenario(&self.lines.join("\n")).is_some())
+    }
+
     fn has_statements(&self) -> bool {
         // A line such as `fsid …` is a statement only among statements, and `monscope FILE` is a command.
         let is_valid = |line: &&String| has_valid_syntax(line) && statement_keyword(line) != Some("monscope");
@@ -276,6 +291,25 @@ fn begins_run_output(line: &str) -> bool {
     let line = line.trim_start();
     let is_event = line.starts_with("{\"id\":") && line.contains(TIME_FIELD);
     is_event || (line.starts_with(|c: char| c.is_ascii_digit()) && line.matches(" · ").count() >= 3)
+}
+
+/// Blanks out the YAML or TOML front matter at the start of a Markdown document.
+fn without_front_matter<'a>(lines: &[&'a str]) -> Vec<&'a str> {
+    let mut body = lines.to_vec();
+    let closing_lines: &[&str] = match lines.first().map(|line| line.trim_end()) {
+        Some("---") => &["---", "..."],
+        Some("+++") => &["+++"],
+        _ => return body,
+    };
+
+    let Some(last_index) = (1..lines.len()).find(|index| closing_lines.contains(&lines[*index].trim_end())) else {
+        return body;
+    };
+    // A document can also begin with a horizontal rule.
+    if !lines[..last_index].iter().any(|line| line.starts_with("```") || line.starts_with("~~~")) {
+        body[..=last_index].fill("");
+    }
+    body
 }
 
 fn code_blocks(lines: &[&str]) -> Vec<CodeBlock> {
