@@ -21,9 +21,10 @@ const CORE_DEPENDENCIES: DependencyRules = &[
     ("experiment", &["mon", "player", "scenario", "sim", "text"]),
     ("player", &["mon", "scenario", "sim", "text"]),
     ("storage", &["lesson"]),
-    ("editor", &["input", "mon", "player", "scenario", "sim", "storage", "text"]),
+    ("editor", &["input", "lint", "mon", "player", "scenario", "sim", "storage", "text"]),
     ("lesson", &["mon", "player", "scenario", "sim", "text"]),
-    ("share", &["editor", "figure", "lesson", "mon", "page_url", "player", "scenario", "sim", "text"]),
+    ("lint", &["input", "lesson", "mon", "player", "scenario", "sim", "text"]),
+    ("share", &["editor", "figure", "input", "lesson", "lint", "mon", "page_url", "player", "scenario", "sim", "text"]),
 ];
 
 const DIAGNOSIS_DEPENDENCIES: DependencyRules = &[

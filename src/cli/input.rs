@@ -5,10 +5,12 @@ use std::fs::{self, File};
 use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
-use monscope_core::input::source_errors::{line_errors, source_errors, source_warnings};
+use monscope_core::input::source_errors::{source_errors, status_warnings, with_source_lines};
 use monscope_core::input::{Document, FILE_MAX};
+use monscope_core::lint::{AuthorMistake, Linter, Severity};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, Entry, GALLERY};
+use monscope_core::scenario::syntax::Position;
 use monscope_core::text::{Lang, Phrase};
 use monscope_diagnosis::evidence::anonymize::HIDDEN_VALUE;
 use monscope_diagnosis::evidence::observation::Evidence;
@@ -62,20 +64,38 @@ pub(crate) fn load_scenario(path: &Path, lang: Lang) -> Result<Scenario> {
     load_document(path, lang).map(|(document, _)| document.scenario)
 }
 
-/// Loads a scenario. Also returns what the file reports about a real cluster, because converting status output to a
-/// scenario loses details.
+/// Loads a scenario to run, and fails if it has errors. Also returns what the file reports about a real cluster,
+/// because converting status output to a scenario loses details.
 pub(crate) fn load_with_evidence(path: &Path, lang: Lang) -> Result<(Scenario, Evidence)> {
     let (document, bytes) = read_document(path, lang)?;
-    // Authors check a scenario by running it.
     let text = document_text(&bytes);
-    let errors = line_errors(&text, &document);
-    if !errors.is_empty() {
-        return Err(Error::from_source_errors(&label(path), &errors, lang));
+    let (errors, warnings): (Vec<_>, Vec<_>) =
+        find_mistakes(&document, &text).into_iter().partition(|mistake| mistake.severity == Severity::Error);
+    print_mistakes(&warnings, &label(path), lang);
+    reject_errors(&errors, &text, &label(path), lang)?;
+
+    let evidence = document_evidence(&document, &label(path), &bytes);
+    Ok((document.scenario, evidence))
+}
+
+/// Loads a scenario to export, and fails if it has errors or false expectations.
+pub(crate) fn load_for_export(path: &Path, lang: Lang) -> Result<Scenario> {
+    let (document, bytes) = read_document(path, lang)?;
+    let text = document_text(&bytes);
+    if !document.is_status() {
+        reject_errors(&Linter::new(&text, &document.scenario).export_errors(), &text, &label(path), lang)?;
     }
 
     print_warnings(&document, &text, &label(path), lang);
-    let evidence = document_evidence(&document, &label(path), &bytes);
-    Ok((document.scenario, evidence))
+    Ok(document.scenario)
+}
+
+fn reject_errors(mistakes: &[AuthorMistake], text: &str, label: &str, lang: Lang) -> Result<()> {
+    if mistakes.is_empty() {
+        return Ok(());
+    }
+    let errors = with_source_lines(mistakes.iter().map(AuthorMistake::to_error).collect(), text);
+    Err(Error::from_source_errors(label, &errors, lang))
 }
 
 /// Reads and parses a scenario file, and prints its warnings. Returns the parsed document and its text.
@@ -99,10 +119,24 @@ fn read_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8>)> {
     Ok((document, bytes))
 }
 
+/// Prints all mistakes as warnings, for a command that publishes nothing.
 pub(crate) fn print_warnings(document: &Document, text: &str, label: &str, lang: Lang) {
-    for warning in source_warnings(text, document) {
-        output::warn(format!("{label}: {}", warning.text(lang)));
+    print_mistakes(&find_mistakes(document, text), label, lang);
+}
+
+fn print_mistakes(mistakes: &[AuthorMistake], label: &str, lang: Lang) {
+    for mistake in mistakes {
+        output::warn(format!("{label}: {}", mistake.to_error().text(lang)));
     }
+}
+
+/// Lists a document's mistakes, except its false expectations.
+fn find_mistakes(document: &Document, text: &str) -> Vec<AuthorMistake> {
+    if document.is_status() {
+        let warnings = status_warnings(text, document).into_iter();
+        return warnings.map(|message| AuthorMistake::warning(Position::NOWHERE, message)).collect();
+    }
+    Linter::new(text, &document.scenario).finish_without_claims()
 }
 
 pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Document> {

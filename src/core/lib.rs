@@ -71,6 +71,8 @@ pub mod input;
 #[doc(hidden)]
 pub mod lesson;
 #[doc(hidden)]
+pub mod lint;
+#[doc(hidden)]
 pub mod page_url;
 #[doc(hidden)]
 pub mod player;

@@ -3,6 +3,7 @@
 use monscope_core::editor::Draft;
 use monscope_core::input::read;
 use monscope_core::lesson::{Command, Lesson, Phase, TaskStatus, goal_verdict};
+use monscope_core::lint::{Linter, Severity};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario::Scenario;
@@ -134,6 +135,8 @@ fn the_shared_run_has_the_verdict_of_the_page() {
         let shared = attempt.share(None);
         let context = format!("seed {seed}:\n{}", shared.text);
         let handed_in = read(&shared.text).expect(&context);
+        let mistakes = Linter::new(&shared.text, &handed_in).finish_without_claims();
+        assert!(mistakes.iter().all(|mistake| mistake.severity == Severity::Warning), "{context}");
         assert_eq!(passes(&handed_in), attempt.is_solved(), "{context}");
         assert_eq!(handed_in.title, scenario.questions[task_index].prompt.replace('`', ""), "{context}");
         assert!(!shared.text.contains("by user") && !handed_in.has_steps(), "{context}");
@@ -188,6 +191,31 @@ fn seeking_past_the_goal_solves_the_task_only_within_its_rules() {
 }
 
 #[test]
+fn a_task_that_needs_no_action_gives_no_credit() {
+    let by_script = "\"Replace the leader.\" \"leader b\"*\nat 15s kill a";
+    let at_start = "\"Keep the leader.\" \"leader a\"*";
+    for (task, action) in [(by_script, Action::Heal(None)), (at_start, Action::Restart(vec![MonId(0)]))] {
+        for actions in [vec![], vec![action]] {
+            let mut attempt = attempt_at(task);
+            for action in actions {
+                attempt.act(action);
+            }
+            attempt.play();
+            attempt.player.seek(Time::from_ms(50_000));
+            attempt.lesson.sync(&mut attempt.player);
+            assert!(!attempt.is_solved() && !passes(&attempt.share(None).scenario), "{task}");
+        }
+    }
+
+    // The linter does not wait this long.
+    let mut attempt = attempt_at("\"Write.\" \"leader b\"*\noption mon_lease 60s\nat 10s kill a");
+    for _ in 0..10 {
+        attempt.play();
+    }
+    assert!(attempt.player.world().leader() == Some(MonId(1)) && !attempt.is_solved());
+}
+
+#[test]
 fn acting_on_a_failed_hand_in_does_not_make_it_pass() {
     let hand_in = attempt_at("\"Replace the leader.\" \"leader b\"*").share(None).scenario;
     let mut reopened = Attempt { lesson: Lesson::new(&hand_in), player: Player::new(hand_in), task_index: 0 };
@@ -209,7 +237,7 @@ fn undoing_the_solution_reopens_the_task() {
 
 #[test]
 fn replaying_the_lesson_does_not_solve_a_task() {
-    let mut attempt = attempt_at("\"Bring mon.a back.\" \"leader a\"*");
+    let mut attempt = attempt_at("\"Start an election.\" \"state a electing\"*");
     attempt.player.seek(Time::ZERO);
     attempt.play();
     assert!(attempt.player.triggered_breakpoint().is_some() && !attempt.is_solved());

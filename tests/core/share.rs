@@ -213,11 +213,11 @@ fn a_previewed_draft_is_shared_without_the_trial_actions() {
 }
 
 #[test]
-fn a_line_that_is_left_out_is_named() {
+fn an_invalid_line_blocks_the_export() {
     let draft = Draft::new(&QUIZ.replace("\"End\"", "\"End").replace("note 8s", "note"), &Scenario::of(1));
-    let shared = Session::new(draft.run()).share(Some(&draft), Opening::FirstStep);
-    let omissions = Vec::from_iter(shared.omissions.iter().map(|omission| omission.text(Lang::En)));
-    assert_eq!(omissions, ["The run and shared copies skip lines 5 and 14."]);
+    let Session { player, lesson } = &Session::new(draft.run());
+    let errors = Sender { player, lesson, draft: Some(&draft), is_course_lesson: false }.export_errors(None);
+    assert_eq!(Vec::from_iter(errors.iter().map(|error| error.line)), [Some(5), Some(14)]);
 }
 
 #[test]
@@ -300,4 +300,29 @@ fn a_saved_story_with_reworded_notes_is_still_translated_and_recognized() {
     let mut session = Session::new(&story).play(Time::from_ms(10_000), |_| 0);
     session.player.take_over(Action::Kill(vec![MonId(2)])).expect("a valid action");
     assert_ne!(session.share(None, Opening::Replay).scenario.title, story.title);
+}
+
+#[test]
+fn what_a_reader_does_never_blocks_an_export() {
+    let text = "monitors 3\nnote 5s \"Go.\"\nat 20s kill a\nnote 40s \"mon.b leads.\"\nexpect at 40s leader b\n";
+    let errors = |session: &Session, draft: Option<&Draft>, source: &str| {
+        let sender = Sender { player: &session.player, lesson: &session.lesson, draft, is_course_lesson: false };
+        sender.export_errors(Some(source)).len()
+    };
+    let mut session = Session::new(&read(text).expect("a story"));
+    session.player.seek(Time::from_ms(10_000));
+    session.player.apply(Action::Kill(vec![MonId(0), MonId(1)])).expect("a valid action");
+    assert_eq!(errors(&session, None, text), 0);
+
+    // The action is now a line that makes two others false. A reader who goes on to type has become the author.
+    let mut draft = Draft::from_run(&session.player, Some(text));
+    assert_eq!(errors(&session, Some(&draft), text), 0);
+    draft.set_text(format!("{}# Mine.\n", draft.text()));
+    assert_eq!(errors(&session, Some(&draft), text), 2);
+
+    let faulty_text = text.replace("leader b", "leader c");
+    let faulty_story = read(&faulty_text).expect("a story");
+    assert_eq!(errors(&Session::new(&faulty_story), None, &faulty_text), 1);
+    let with_other_settings = Scenario { monitors: Scenario::of(5).monitors, ..faulty_story };
+    assert_eq!(errors(&Session::new(&with_other_settings), None, &faulty_text), 0);
 }

@@ -65,7 +65,7 @@ fn mistakes_have_a_line_and_a_column() {
         ("", "forbid kill", 1, "`forbid` needs an `ask` line above it"),
         ("", "ask 5s id \"a b\" \"?\" x", 11, "expected an id of up to 64 letters"),
         ("", "ask 5s kind quiz \"?\" x", 13, "`quiz` is not a question type"),
-        ("", "ask 5s kind task \"?\" x y*", 22, "a task needs exactly one answer"),
+        ("", "ask 5s kind task \"?\" x y*", 22, "a task has exactly one answer"),
         ("", "ask 5s kind task \"?\" \"leeder 1\"*", 22, "did you mean `leader`?"),
         (CHOICE, "ask 6s id one \"?\" x", 11, "another question already has the id `one`"),
         (CHOICE, "in Chinese \"x\"", 4, "`Chinese` is not a language code"),

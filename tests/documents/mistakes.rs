@@ -1,28 +1,19 @@
-//! The warnings about probable mistakes, which the CLI and the editor show.
+//! The mistakes that a scenario's text shows.
 
 use std::collections::BTreeSet;
 
-use monscope_core::editor::Draft;
-use monscope_core::input::source_errors::source_warnings;
+use monscope_core::lint::Linter;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
-use monscope_diagnosis::files::{document_text, open_document};
 
-fn cli_warnings(text: &str) -> String {
-    let document = open_document(text.as_bytes()).expect(text);
-    source_warnings(&document_text(text.as_bytes()), &document).iter().map(|warning| warning.text(Lang::En)).collect()
-}
-
-fn warnings(text: &str) -> String {
-    let draft = Draft::new(text, &super::text::read(text));
-    let in_editor: String = draft.analysis().warnings.iter().map(|warning| warning.text(Lang::En)).collect();
-    assert_eq!(in_editor, cli_warnings(text), "{text}");
-    in_editor
+fn mistakes(text: &str) -> String {
+    let mistakes = Linter::new(text, &super::text::read(text)).finish_without_claims();
+    mistakes.iter().map(|mistake| mistake.message.text(Lang::En)).collect()
 }
 
 #[test]
-fn a_probable_mistake_runs_with_a_warning() {
+fn a_mistake_is_named() {
     for (text, expected) in [
         ("five", "`five` is read as a monitor's name, so the number of monitors is 1."),
         ("a-e", "`a-e` is read as a monitor's name"),
@@ -32,6 +23,7 @@ fn a_probable_mistake_runs_with_a_warning() {
         ("a b c; edition modern", "`edition` is read"),
         ("ceph01 ceph02\nat 9s boot ceph1", "not mon.ceph01."),
         ("3\nedition modern\nat 9s allow a", "has not been disallowed"),
+        ("3\nedition modern\nat 9s disallow a\nat 20s set_strategy disallow", "under the `classic` strategy"),
         ("5.", "The period in `5.`"),
         ("3\nat 0s boot all", "`all` is read as the name of a new monitor"),
         ("3\nat 30s boot A", "`A` is a new monitor, not mon.a."),
@@ -48,13 +40,13 @@ fn a_probable_mistake_runs_with_a_warning() {
         ("3\nedition modern\nexpect by 10s never branch DEFER-1", "only in `edition luminous`"),
         ("3\nexpect by 10s never branch A-DEFER-2", "only in `edition modern`"),
     ] {
-        let found = warnings(&format!("monitors {text}"));
+        let found = mistakes(&format!("monitors {text}"));
         assert!(found.contains(expected), "{text}: {found}");
     }
 }
 
 #[test]
-fn an_intended_scenario_gets_no_warning() {
+fn an_intended_scenario_has_no_mistake() {
     let texts = [
         "mon.five",
         "one two three",
@@ -69,6 +61,11 @@ fn an_intended_scenario_gets_no_warning() {
         "3\nat 9s partition a | b c\nat 10s heal c -> a",
         "3\nat 12s cut a - b\nevery 10s from 10s to 1m heal",
         "3\ncompare at 9s pause a\nat 20s resume a",
+        "3\nask 5s \"Who?\" a* b\non b at 9s pause a\nat 20s resume a",
+        "3\nask 5s kind task \"Go.\" \"leader b\"*\nat 60s heal",
+        "3\noption mon_elector_ping_timeout 3s\ncompare edition modern",
+        "3\nedition modern\ndisallowed a\ncompare strategy disallow",
+        "3\nedition modern\ndisallowed a\nat 9s set_strategy disallow",
         "3\nedition modern\nexpect by 9s branch TIMER-FIRE branch BOOT-2",
     ];
     let course = concat!(env!("CARGO_MANIFEST_DIR"), "/www/course");
@@ -76,12 +73,12 @@ fn an_intended_scenario_gets_no_warning() {
     let lessons = include_str!("../../www/course/lessons.txt").lines().map(lesson);
     let built_in = GALLERY.iter().map(|entry| entry.text.to_owned()).chain(lessons);
     for text in built_in.chain(texts.map(|text| format!("monitors {text}"))) {
-        assert_eq!(warnings(&text), "", "{text}");
+        assert_eq!(mistakes(&text), "", "{text}");
     }
 }
 
 #[test]
-fn a_branch_that_is_taken_gets_no_warning() {
+fn a_branch_that_is_taken_has_no_mistake() {
     for entry in GALLERY {
         let mut player = Player::new(entry.scenario());
         player.advance_to(entry.scenario().default_end());
@@ -89,6 +86,6 @@ fn a_branch_that_is_taken_gets_no_warning() {
             player.events().iter().flat_map(|event| event.branches()).map(|branch| branch.id()).collect();
         assert!(!ids.is_empty());
         let lines: String = ids.iter().map(|id| format!("\nexpect by 1s branch {id}")).collect();
-        assert_eq!(warnings(&[entry.text, &lines].concat()), "", "{}", entry.slug);
+        assert_eq!(mistakes(&[entry.text, &lines].concat()), "", "{}", entry.slug);
     }
 }

@@ -46,7 +46,8 @@ fn monitors_that_are_never_started_get_a_warning_and_stay_down() {
     assert_eq!(
         remarks(single_boot),
         ["The script never starts mon.a, mon.b, mon.c, mon.d. A `boot` of an initial monitor replaces the \
-             automatic startup. To start all monitors, use `at 0s boot`."]
+             automatic startup. To start all monitors, use `at 0s boot`; to start one later, give it `starts down` \
+             in a `mon` line."]
     );
     let mut player = Player::new(super::text::read(single_boot));
     player.advance_to(Time::from_ms(100_000));
@@ -66,7 +67,7 @@ fn monitors_that_are_never_started_get_a_warning_and_stay_down() {
 #[test]
 fn lines_without_effect_get_a_warning() {
     for (line, expected) in [
-        ("option paxos_min_wait 2s", "paxos_min_wait has no effect on the simulation."),
+        ("option paxos_min_wait 2s", "paxos_min_wait has no effect on the simulation; remove it."),
         (
             "option mon_elector_ping_timeout 3s",
             "mon_elector_ping_timeout has no effect in Luminous; add `edition modern`.",
@@ -79,7 +80,8 @@ fn lines_without_effect_get_a_warning() {
         ),
         (
             "edition modern\ndisallowed 0\nat 9s disallow b",
-            "The `classic` strategy ignores the list of disallowed leaders, so mon.a, mon.b can still be elected.",
+            "The `classic` strategy ignores the list of disallowed leaders, so mon.a, mon.b can still be elected. To apply \
+             the list, use `strategy disallow`.",
         ),
         (
             "edition modern\nstrategy connectivity\ntiebreaker 2\nmon 0 location dc1",
@@ -87,7 +89,11 @@ fn lines_without_effect_get_a_warning() {
              Assign monitors \
              to sites with lines such as `mon 0 location dc1`.",
         ),
-        ("note 1.5s \"One\"\nnote 1500ms \"Two\"", "There are several notes at 1.500 s; only the last one is shown."),
+        (
+            "note 1.5s \"One\"\nnote 1500ms \"Two\"",
+            "There are several notes at 1.500 s, and only the last one is shown. Merge them, or give each its own \
+             time.",
+        ),
     ] {
         assert_eq!(remarks(&format!("monitors 3\n{line}")), [expected], "{line}");
     }

@@ -2,7 +2,7 @@
 
 use monscope_core::editor::Draft;
 use monscope_core::input;
-use monscope_core::input::source_errors::{source_errors, source_warnings};
+use monscope_core::input::source_errors::{source_errors, status_warnings};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
@@ -338,7 +338,7 @@ fn a_statement_on_the_line_of_the_output_is_refused() {
 fn a_possible_statement_beside_status_output_gets_a_warning() {
     let warning = |text: &str| {
         let document = open_document(text.as_bytes()).expect(text);
-        let warnings = source_warnings(&document_text(text.as_bytes()), &document);
+        let warnings = status_warnings(&document_text(text.as_bytes()), &document);
         warnings.iter().map(|it| it.text(Lang::En)).find(|it| it.starts_with("Only Ceph's output"))
     };
     for line in "packet loss 10%|majority off|release squid|Monitors x1 y1 zed|monitor 5|kill 1234|heal".split('|') {

@@ -53,13 +53,13 @@ test("a scenario is written from an empty editor, and its embed plays", () =>
 test("all errors are listed, the run skips their lines, and a fix can be undone", () => {
   const text = "monitors 3 # 三个 😀\nat 5s kil a\nat 6s kill f\nat 7s kill c\nexpect at 60s leader a\n";
   return inEditor(text, async (page, box) => {
-    await expectStatus(page, /^2 errors\. .* skip lines 2 and 3\. Expectations that hold: 1 of 1\.$/);
+    await expectStatus(page, /^2 errors\. The run skips lines 2 and 3\. Expectations that hold: 1 of 1\.$/);
     assert.deepEqual(await page.region.locator(".t-error").allTextContents(), ["kil", "f"]);
     assert.equal(await page.region.locator(".latest").textContent(), "at 7s kill c");
     await page.expectMonitor("c", "down");
     await page.button("Fix line 2").click();
     await page.expectMonitor("a", "down");
-    await page.region.getByRole("listitem").filter({ hasText: /Line 5.*does not hold/ }).waitFor();
+    await page.region.getByRole("listitem").filter({ hasText: /Line 5.*is false/ }).waitFor();
     assert.equal(await page.now(), 9000);
     await box.press("ControlOrMeta+z");
     await expectText(page, text);
@@ -172,7 +172,7 @@ test("a huge text is run only after a pause in typing", () =>
 
 test("an endless check does not block the next edit", () =>
   inEditor("monitors 31\nat 20s cut a - b\nexpect at 800000s leader a", async (page, box) => {
-    await expectStatus(page, "Checking expectations");
+    await expectStatus(page, "Checking…");
     await box.fill("monitors 3\nexpect at 5s leader a");
     await expectStatus(page, "1 of 1");
   }));

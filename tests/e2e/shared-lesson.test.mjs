@@ -56,10 +56,9 @@ async function lessonFile() {
   if (exported) return exported;
   await withPage({}, async (page) => {
     await page.open("?autoplay=0");
-    await writeDraft(page, `${LESSON}note 20s "Unfinished\n`);
+    await writeDraft(page, LESSON);
     exported = await download(page, () => page.button("Web page").click());
     await shown(page.region, "Saved trees.html.").waitFor();
-    await page.region.locator(".notice").getByText("skip line 9").waitFor();
   });
   return exported;
 }

@@ -1,8 +1,10 @@
 """The mon-figure directive and its roles, with the real CLI."""
 
+import json
 import os
 import re
 import shutil
+import textwrap
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -170,10 +172,20 @@ class Figures(FigureDocumentation):
             "index.rst:4: WARNING: monscope: `>` is not a keyword",
         )
 
-    def test_a_probable_mistake_is_logged_without_failing_the_build(self) -> None:
-        self.write("index", ".. mon-figure::\n\n   monitors five\n")
+    def test_a_lesser_problem_is_logged_without_failing_the_build(self) -> None:
+        self.write("index", ".. mon-figure::\n\n   monitors 3\n   at 12.000ms kill a\n")
         self.html()
-        self.assertIn("`five` is read as", self.log.getvalue())
+        self.assertIn("read as a decimal point", self.log.getvalue())
+
+    def test_a_faulty_scenario_gets_the_error_of_the_editor(self) -> None:
+        cases = json.loads((Path(__file__).parents[1] / "documents/faulty_scenarios.json").read_text())
+        self.write("index", "Index")
+        for index, case in enumerate(cases):
+            directive_name = "monscope" if "\nask " in case["text"] else "mon-figure"
+            self.write(f"case{index}", f":orphan:\n\n.. {directive_name}::\n\n{textwrap.indent(case['text'], '   ')}")
+        self.build("text", *(f"case{index}.rst:" for index in range(len(cases))))
+        for index, case in enumerate(cases):
+            self.assertRegex(self.complaints.getvalue(), rf"case{index}\.rst:.*WARNING.*{re.escape(case['advice'])}")
 
     def test_each_error_in_a_scenario_gets_its_own_warning(self) -> None:
         self.write("index", ".. mon-figure::\n\n   monitors 3\n   at 1s kill z\n   at 2s kil a\n")

@@ -8,17 +8,17 @@ use super::text;
 pub(super) fn check(figure: &Figure) -> Option<Problem> {
     let node = figure.position.node;
     let tag = figure.tag;
-    let warning = |message: &str, advice| Some(Problem::new(ProblemKind::Warning, message).help(advice));
+    let error = |message: &str, advice| Some(Problem::new(ProblemKind::Invalid, message).help(advice));
     let ignored = |text: &str, message: &str, advice| {
         Some(Problem::new(ProblemKind::Warning.for_ignored_text(text), message).help(advice))
     };
 
     if matches!(node.value(), NodeData::Element { is_left_open: true, .. }) && node.children().any(is_article_content) {
         let message = "HTML ignores the slash in `/>`, so the content after the element is inside it, and is hidden";
-        return Some(Problem::new(ProblemKind::Invalid, message).help(format!("close the element with </{tag}>")));
+        return error(message, format!("close the element with </{tag}>"));
     }
     if node.descendants().skip(1).any(|child| matches!(child.value().tag(), "mon-figure" | "mon-scope")) {
-        return warning("the element contains another figure, which is hidden", format!("add the missing </{tag}>"));
+        return error("the element contains another figure, which is hidden", format!("add the missing </{tag}>"));
     }
 
     let source = ["src", "scenario"].into_iter().find(|name| figure.attribute(name).is_some());
@@ -34,7 +34,7 @@ pub(super) fn check(figure: &Figure) -> Option<Problem> {
         return ignored(&figure.text, &message, advice);
     }
     if source == Some("src") && figure.attribute("scenario").is_some() {
-        return warning("`scenario` is ignored, because `src` sets the scenario", "remove one of them".into());
+        return error("`scenario` is ignored, because `src` sets the scenario", "remove one of them".into());
     }
     if !figure.is_block() && has_text_beside_json(node) {
         let advice = "remove the text; wrap fallback text in <figure>".into();

@@ -62,9 +62,7 @@ fn run(figure: &Figure, text: &str, links: &[Node], lang: Lang, result: &mut Fig
         for (link, caption) in result.links.iter_mut().zip(report.captions) {
             link.caption = caption;
         }
-        if !report.findings.iter().any(is_fatal) {
-            result.start = Some(report.start);
-        }
+        result.start = report.start;
         report.findings
     } else {
         check_application(text, &get_attribute)
@@ -74,11 +72,6 @@ fn run(figure: &Figure, text: &str, links: &[Node], lang: Lang, result: &mut Fig
 
 fn read_link(link: &Node) -> LinkAttributes {
     LinkAttributes::read(&|name| link.value().attribute(name).map(str::to_owned))
-}
-
-/// Whether the figure itself is invalid, rather than one of its links.
-fn is_fatal(finding: &Finding) -> bool {
-    finding.kind == FindingKind::Invalid && finding.link.is_none()
 }
 
 /// Checks the attributes and the scenario of a `<mon-scope>`.
@@ -93,7 +86,7 @@ pub(super) fn check_application(text: &str, get_attribute: &dyn Fn(&str) -> Opti
     match input::read(text) {
         Ok(mut scenario) => {
             scenario.seed = options.seed.unwrap_or(scenario.seed);
-            findings.extend(check_scenario(text, &scenario));
+            findings.extend(check_scenario(text, &scenario, &[]));
         }
         Err(error) => {
             for source_error in source_errors(text, error) {
@@ -155,13 +148,11 @@ fn check_link_markup(link: &NodeData) -> Vec<Problem> {
 
     if matches!(link, NodeData::Element { has_duplicate_attributes: true, .. }) {
         let message = "an attribute is repeated, and only its first value is used";
-        // The parser does not say which attribute it dropped, so that may be a claim.
-        let kind = if link.has_attribute("data-expect") { ProblemKind::Invalid } else { ProblemKind::ProbableMistake };
-        problems.push(Problem::new(kind, message).help("separate actions or claims with `;`"));
+        problems.push(Problem::new(ProblemKind::Invalid, message).help("separate actions or claims with `;`"));
     }
     if link.has_only_xlink() {
         let message = "a link with `xlink:href` does not control a figure";
-        problems.push(Problem::new(ProblemKind::Warning, message).help("use `href`"));
+        problems.push(Problem::new(ProblemKind::Invalid, message).help("use `href`"));
     }
     problems
 }

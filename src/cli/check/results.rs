@@ -1,5 +1,6 @@
 //! The results of checking pages.
 
+use monscope_core::input::scenario_text::has_statements;
 use monscope_core::mon::Time;
 use monscope_core::scenario::mistakes::has_expectation;
 
@@ -49,9 +50,9 @@ pub(super) enum ProblemKind {
 }
 
 impl ProblemKind {
-    /// The kind of a problem that keeps `text` from running. It is an error if that leaves a claim untested.
+    /// The kind of a problem that keeps `text` from running. It is an error unless the text is only prose.
     pub(crate) fn for_ignored_text(self, text: &str) -> Self {
-        if has_expectation(text) { Self::Invalid } else { self }
+        if has_expectation(text) || has_statements(text) { Self::Invalid } else { self }
     }
 }
 

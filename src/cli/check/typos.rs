@@ -1,5 +1,6 @@
-//! Finds misspelled names. Browsers ignore them, so a claim that depends on one would never be tested.
+//! Finds misspelled names. Browsers ignore them, so the figure would not do what its author wrote.
 
+use monscope_core::input::scenario_text::has_statements;
 use monscope_core::scenario::mistakes::{has_expectation, looks_like_claim};
 
 use super::dom::{Node, NodeData};
@@ -19,9 +20,7 @@ pub(super) fn check_figure(figure: &Figure, known_names: &[&str]) -> Vec<Problem
             let advice = "put the claim in an `expect` line of the scenario, or in `data-expect` on a link";
             problems.push(Problem::new(ProblemKind::Invalid, no_effect(name)).help(advice));
         } else {
-            // The file may have `expect` lines.
-            let hides_claim = |intended: &str| intended == "src" && figure.attribute("src").is_none();
-            problems.extend(check_name(name, known_names, hides_claim));
+            problems.extend(check_name(name, known_names, |intended| figure.attributes.contains_key(intended)));
         }
     }
     problems
@@ -34,26 +33,25 @@ pub(super) fn check_link(link: &NodeData) -> Vec<Problem> {
         if is_misspelled_claim(name, value) {
             problems.push(Problem::new(ProblemKind::Invalid, suggestion(name, "data-expect")));
         } else {
-            // Without the intended attribute, the claim is tested on another step than the author meant.
-            let hides_claim = |intended: &str| link.has_attribute("data-expect") && !link.has_attribute(intended);
-            problems.extend(check_name(name, &CONTROL_ATTRIBUTES, hides_claim));
+            problems.extend(check_name(name, &CONTROL_ATTRIBUTES, |intended| link.has_attribute(intended)));
         }
     }
     problems
 }
 
-/// Reports an element or a code block that has an `expect` line, and is a figure except for its name.
+/// Reports an element or a code block that has a scenario, and is a figure except for its name.
 pub(super) fn check_figure_name(node: Node) -> Option<Problem> {
     let element = node.value();
     let (name, intended) = match block_language(element) {
         Some(language) => (language, intended_name(language, BLOCK_LANGUAGES)?),
         None => (element.tag(), intended_name(element.tag(), ELEMENT_NAMES)?),
     };
-    if !has_expectation(&text::inline_text(node)) {
+    let text = text::inline_text(node);
+    if !has_expectation(&text) && !has_statements(&text) {
         return None;
     }
 
-    let message = format!("`{name}` is not a figure, so its `expect` lines are not tested; did you mean `{intended}`?");
+    let message = format!("`{name}` is not a figure, so its scenario does not run; did you mean `{intended}`?");
     Some(Problem::new(ProblemKind::Invalid, message))
 }
 
@@ -85,14 +83,14 @@ pub(super) fn is_misspelled_claim(name: &str, value: &str) -> bool {
     (edit_count == 2 || word.contains("expect") || EXPECT_SYNONYMS.contains(&word)) && looks_like_claim(value)
 }
 
-/// `hides_claim` says whether the lack of the intended attribute leaves a claim untested.
-fn check_name(name: &str, known_names: &[&str], hides_claim: impl Fn(&str) -> bool) -> Option<Problem> {
+fn check_name(name: &str, known_names: &[&str], has_attribute: impl Fn(&str) -> bool) -> Option<Problem> {
     if known_names.contains(&name) {
         return None;
     }
 
     if let Some(intended) = known_names.iter().find(|known| is_misspelling(name, known)) {
-        let kind = if hides_claim(intended) { ProblemKind::Invalid } else { ProblemKind::ProbableMistake };
+        // Beside the intended attribute, the name may belong to another script.
+        let kind = if has_attribute(intended) { ProblemKind::ProbableMistake } else { ProblemKind::Invalid };
         return Some(Problem::new(kind, suggestion(name, intended)));
     }
     let intended = known_names.iter().find(|known| is_variant(name, known))?;

@@ -27,7 +27,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
 
     let kind = args.kind();
-    let mut scenario = input::load_scenario(&args.scenario, lang)?;
+    let mut scenario = input::load_for_export(&args.scenario, lang)?;
     if let Some(seed) = args.seed {
         scenario.seed = seed;
     }

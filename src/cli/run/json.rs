@@ -36,18 +36,14 @@ pub(super) fn write(
         outcome.warnings.extend(comparison.warnings().iter().map(|warning| warning.text(lang)));
     }
 
-    for (index, (expect_line, status)) in outcome.expectations.iter().enumerate() {
+    for (expect_line, status) in &outcome.expectations {
         let is_met = match status {
             Status::Met => Some(true),
             Status::Failed => Some(false),
             Status::Void | Status::NotReached => None,
             Status::NotDue => continue,
         };
-        let mut result = json!({ "expect": expect_line, "met": is_met });
-        if let Some(warning) = player.expectation_warning(index) {
-            result["warning"] = warning.text(lang).into();
-        }
-        emit(line(&result))?;
+        emit(line(&json!({ "expect": expect_line, "met": is_met })))?;
     }
 
     if let Some(diagnosis) = diagnose_import(player, evidence, lang) {

@@ -113,16 +113,12 @@ pub(crate) fn limit_warning(player: &Player, lang: Lang) -> Option<String> {
 impl Outcome {
     fn new(player: &Player, until: Time, lang: Lang) -> Self {
         let mut expectations = Vec::new();
-        let mut warnings = Vec::new();
-        for (index, (expect, met)) in player.expectations().rows().iter().enumerate() {
+        for (expect, met) in player.expectations().rows() {
             let status = expectation_status(player, expect, *met, until);
             expectations.push((player.scenario().expect_line(expect), status));
-            if let Some(warning) = player.expectation_warning(index) {
-                warnings.push(warning.text(lang));
-            }
         }
         let limit_errors = Vec::from_iter(limit_warning(player, lang));
-        Self { expectations, end: player.now(), warnings, limit_errors }
+        Self { expectations, end: player.now(), warnings: Vec::new(), limit_errors }
     }
 
     pub(crate) fn passed(&self) -> bool {

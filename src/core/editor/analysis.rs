@@ -2,36 +2,27 @@
 
 use std::collections::BTreeSet;
 
-use super::line_fixes;
 use super::problems::{self, EditorProblem};
 use crate::input::mask_secret_keys;
 use crate::mon::Time;
 use crate::player::Player;
-use crate::scenario::mistakes::{all_warnings, line_mistakes};
+use crate::scenario::mistakes::positions::{list_items, time_of};
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{Origin, Scenario};
-use crate::text::LocalizedText;
 
-/// The maximum number of valid lines with a reported mistake. Preparing each fix takes a pass over the text.
-const MAX_LINE_MISTAKES: usize = 50;
-
-/// The result of parsing the editor's text: the runnable scenario, and any errors and warnings.
+/// The result of parsing the editor's text: the runnable scenario, and the errors in the other lines.
 #[derive(Default)]
 pub struct Analysis {
     /// The scenario parsed from the valid lines. `None` if the text cannot run at all.
     pub scenario: Option<Scenario>,
     pub problems: Vec<EditorProblem>,
-    /// The warnings that belong to a line, and have a fix.
-    pub line_warnings: Vec<EditorProblem>,
-    /// Remarks on a scenario that is valid, but may not do what its author intends.
-    pub warnings: Vec<LocalizedText>,
     /// The indexes of the lines that were left out of the scenario because of errors.
     pub skipped_lines: BTreeSet<usize>,
     /// Whether the text contains a secret key, or was imported from a real cluster.
     pub is_sensitive: bool,
-    /// The line index of each `expect` statement, sorted by the expectation's time.
-    pub(super) expectation_lines: Vec<usize>,
+    /// The syntax tree that `scenario` was read from.
+    pub(super) tree: Option<Value>,
     /// The time and line of each action, note and question, sorted by time.
     lines_by_time: Vec<(Time, usize)>,
 }
@@ -51,16 +42,10 @@ impl Analysis {
         if let Some(scenario) = partial_parse.scenario
             && let Some(tree) = partial_parse.tree
         {
-            let expectations = sorted_by_time(timed_lines(&tree, "expect"));
-            analysis.expectation_lines = expectations.into_iter().map(|(_, line_index)| line_index).collect();
             analysis.lines_by_time = collect_lines_by_time(&scenario, &tree);
-            analysis.warnings = [scenario.remarks(), all_warnings(&scenario, &tree)].concat();
-            for mistake in line_mistakes(&scenario, &tree).into_iter().take(MAX_LINE_MISTAKES) {
-                let list = if mistake.is_error { &mut analysis.problems } else { &mut analysis.line_warnings };
-                list.extend(line_fixes::to_problem(mistake, text));
-            }
             analysis.is_sensitive |= scenario.origin != Origin::Written;
             analysis.scenario = Some(scenario);
+            analysis.tree = Some(tree);
         }
         analysis
     }
@@ -92,10 +77,6 @@ fn collect_lines_by_time(scenario: &Scenario, tree: &Value) -> Vec<(Time, usize)
         }
     }
 
-    sorted_by_time(lines)
-}
-
-fn sorted_by_time(mut lines: Vec<(Time, usize)>) -> Vec<(Time, usize)> {
     lines.sort_by_cached_key(|(at, _)| at.as_micros());
     lines
 }
@@ -103,17 +84,6 @@ fn sorted_by_time(mut lines: Vec<(Time, usize)>) -> Vec<(Time, usize)> {
 /// Returns the time and line index of each item in the list named `key`.
 fn timed_lines(parent: &Value, key: &str) -> Vec<(Time, usize)> {
     list_items(parent, key).iter().filter_map(|item| Some((time_of(item)?, line_index_of(item)))).collect()
-}
-
-fn time_of(item: &Value) -> Option<Time> {
-    let node = Node::root(item);
-    let milliseconds = node.get("at_ms").or_else(|| node.get("by_ms"))?;
-    let micros = milliseconds.as_number()?.scaled(1_000)?;
-    Some(Time(micros))
-}
-
-fn list_items<'a>(parent: &'a Value, key: &str) -> &'a [Value] {
-    parent.fields().iter().find(|field| field.name == key).map_or(&[], |field| field.value.items())
 }
 
 const fn line_index_of(item: &Value) -> usize {

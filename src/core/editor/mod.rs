@@ -3,7 +3,6 @@
 
 pub(crate) mod analysis;
 pub mod assist;
-pub mod expectations;
 pub mod history;
 mod line_fixes;
 mod lines;
@@ -13,6 +12,7 @@ pub mod store;
 mod tests;
 
 use crate::input::mask_secret_keys;
+use crate::lint::{AuthorMistake, Linter};
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::scenario::recovery::parse_with_recovery;
@@ -23,6 +23,7 @@ use crate::sim::Action;
 use crate::text::{LocalizedText, Phrase};
 use analysis::Analysis;
 use assist::TextEdit;
+use problems::EditorProblem;
 
 /// The maximum number of skipped lines that a message lists. Beyond it, only their count is shown.
 const MAX_LISTED_LINES: usize = 6;
@@ -30,6 +31,8 @@ const MAX_LISTED_LINES: usize = 6;
 /// A scenario's text, and the run that it describes.
 pub struct Draft {
     text: String,
+    /// The text as it was opened or last typed, without what the page's controls have changed since.
+    typed_text: String,
     analysis: Analysis,
     /// The scenario being played. If the text cannot run at all, this comes from the last text that could.
     run: Scenario,
@@ -53,6 +56,7 @@ impl Draft {
 
         let mut draft = Self {
             text: String::new(),
+            typed_text: String::new(),
             analysis: Analysis::default(),
             run: fallback.without_questions(),
             insertions: Vec::new(),
@@ -94,7 +98,31 @@ impl Draft {
         &self.run
     }
 
+    /// Returns the whole text for a file, even if it has errors.
+    pub fn text_without_secrets(&self) -> String {
+        mask_secret_keys(&self.text).unwrap_or_else(|| self.text.clone())
+    }
+
+    pub(crate) fn typed_text(&self) -> &str {
+        &self.typed_text
+    }
+
+    /// Starts to look for mistakes in the valid lines. Returns `None` if the text cannot run at all.
+    pub fn linter(&self) -> Option<Linter> {
+        Some(Linter::from_tree(self.analysis.tree.as_ref()?, self.analysis.scenario.as_ref()?, &[]))
+    }
+
+    /// Says what to underline for one of the [`Self::linter`]'s mistakes, and how to fix it.
+    pub fn problem(&self, mistake: &AuthorMistake) -> EditorProblem {
+        problems::from_mistake(mistake, &self.text)
+    }
+
     pub fn set_text(&mut self, text: String) {
+        self.typed_text.clone_from(&text);
+        self.replace_text(text);
+    }
+
+    fn replace_text(&mut self, text: String) {
         self.analysis = Analysis::new(&text);
         self.text = text;
         if let Some(scenario) = &self.analysis.scenario {
@@ -102,7 +130,7 @@ impl Draft {
         }
     }
 
-    /// Returns the text without skipped lines or secret keys, for links, embeds and exports.
+    /// Returns the text without skipped lines or secret keys, which describes the run that is shown.
     pub(crate) fn valid_text(&self) -> String {
         if self.analysis.scenario.is_none() {
             return self.run.to_text_with_names();
@@ -120,12 +148,8 @@ impl Draft {
         [text.trim_start_matches('\n').trim_end(), "\n"].concat()
     }
 
-    /// Says what [`Self::valid_text`] leaves out because of errors.
+    /// Says which lines the run leaves out because of errors.
     pub fn omission(&self) -> Option<LocalizedText> {
-        if self.analysis.scenario.is_none() {
-            return Some(Phrase::EditorCannotShare.into());
-        }
-
         let skipped_lines = &self.analysis.skipped_lines;
         let phrase = match skipped_lines.len() {
             0 => return None,
@@ -162,7 +186,7 @@ impl Draft {
             }
             self.insertions.push(insertion);
         }
-        self.set_text(text);
+        self.replace_text(text);
     }
 
     /// Returns the initial boot of all monitors, if the player has it although the text does not.
@@ -174,7 +198,7 @@ impl Draft {
 
     /// Rewrites the lines that describe the cluster to match `scenario`. All other lines stay as they are.
     pub fn set_settings(&mut self, scenario: &Scenario) {
-        self.set_text(lines::with_settings(&self.text, &self.run, scenario));
+        self.replace_text(lines::with_settings(&self.text, &self.run, scenario));
     }
 
     /// The action that [`Self::undo`] would remove.
@@ -191,7 +215,7 @@ impl Draft {
         for (line, _) in &insertion.lines {
             text = lines::remove_last(&text, line);
         }
-        self.set_text(text);
+        self.replace_text(text);
         Some(insertion.action.at)
     }
 

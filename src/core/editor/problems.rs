@@ -3,10 +3,12 @@
 use std::ops::Range;
 
 use super::assist::TextEdit;
+use super::line_fixes;
 use super::lines::{code_range, with_offsets};
 use crate::input::statements_beside_status;
 use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
 use crate::scenario::format::text::{has_valid_syntax, quote, statement_keyword};
+use crate::scenario::mistakes::AuthorMistake;
 use crate::scenario::recovery::{PartialParse, parse_with_recovery};
 use crate::scenario::syntax::DocError;
 use crate::text::{Arg, LocalizedText, Phrase};
@@ -51,6 +53,16 @@ pub(super) fn collect(text: &str, partial_parse: &PartialParse, redacted_text: O
         problems.push(problem);
     }
     problems
+}
+
+/// Converts a mistake in a valid line to a problem.
+pub(super) fn from_mistake(mistake: &AuthorMistake, text: &str) -> EditorProblem {
+    if let Some(correction) = &mistake.correction
+        && let Some(problem) = line_fixes::to_problem(mistake, correction, text)
+    {
+        return problem;
+    }
+    problem_from_error(&mistake.to_error(), text, &Vec::from_iter(with_offsets(text)))
 }
 
 const fn document_problem(message: LocalizedText, fix: Option<TextEdit>) -> EditorProblem {
@@ -109,6 +121,12 @@ fn suggest_replacement(
 
     if let Some(statement) = text_argument("statement") {
         return Some((code_range(line), statement));
+    }
+    if let Some(answers) = text_argument("marked_goal") {
+        return Some((word_range.start..code_range(line).end, answers));
+    }
+    if let Some(answer) = text_argument("near_answer") {
+        return Some((word_range, answer));
     }
     if let Some(typo) = text_argument("word")
         && let Some(suggestion) = text_argument("near")

@@ -5,9 +5,9 @@ use proptest::sample::{Index, select};
 use proptest::test_runner::RngSeed;
 
 use super::assist::{Completion, highlight};
-use super::expectations::ExpectationCheck;
 use super::*;
 use crate::arbitrary;
+use crate::lint::Severity;
 use crate::mon::MonId;
 use crate::player::ExpectationStatus;
 use crate::scenario::format::text::outline::TokenRole;
@@ -18,6 +18,24 @@ use crate::text::Lang;
 
 fn draft(text: &str) -> Draft {
     Draft::new(text, &Scenario::of(5))
+}
+
+fn mistakes(draft: &Draft) -> Vec<AuthorMistake> {
+    draft.linter().expect("the draft can run").finish_without_claims()
+}
+
+/// Applies the fix of the draft's only error or warning.
+fn fix(draft: &Draft) -> String {
+    let mut problems = draft.analysis.problems.clone();
+    problems.extend(mistakes(draft).iter().map(|mistake| draft.problem(mistake)));
+    let [EditorProblem { fix: Some(fix), .. }] = &problems[..] else { panic!("{}: {problems:?}", draft.text) };
+    fix.apply(&draft.text)
+}
+
+fn expectation_results(draft: &Draft) -> Vec<(u32, ExpectationStatus)> {
+    let mut linter = draft.linter().expect("the draft can run");
+    while !linter.advance(10) {}
+    linter.expectation_results()
 }
 
 fn player_at(scenario: &Scenario, at: Time) -> Player {
@@ -122,21 +140,20 @@ fn a_doubtful_answer_key_has_a_fix() {
         ),
     ] {
         let doubtful = draft(&format!("monitors 3\nask 5s {question}\n"));
-        let Analysis { problems, line_warnings, scenario, .. } = &doubtful.analysis;
-        assert_eq!((problems.len(), line_warnings.len()), (usize::from(is_error), usize::from(!is_error)));
+        let scenario = &doubtful.analysis.scenario;
+        assert_eq!(mistakes(&doubtful)[0].severity, if is_error { Severity::Error } else { Severity::Warning });
         assert_eq!(scenario.as_ref(), parse(&doubtful.text).ok().as_ref(), "the lesson still opens");
         let has_wrong_asterisk = question.contains(" *") || question.contains("*\"");
         assert!(!has_wrong_asterisk || scenario.as_ref().is_some_and(|scenario| !scenario.questions[0].is_scored()));
 
-        let fix = problems.iter().chain(line_warnings).find_map(|problem| problem.fix.as_ref()).expect(question);
-        let fixed = draft(&fix.apply(&doubtful.text));
+        let fixed = draft(&fix(&doubtful));
         assert_eq!(fixed.text, format!("monitors 3\nask 5s {fixed_question}\n"));
-        assert!(fixed.analysis.problems.is_empty() && fixed.analysis.line_warnings.is_empty(), "{question}");
+        assert!(fixed.analysis.problems.is_empty() && mistakes(&fixed).is_empty(), "{question}");
     }
 
     for answers in ["a * b", "a*b", "a b *", "a b c", "0 1* 2 none", "3 4* 5", "\"a*\" \"b\"*", "\"*\" \"?\""] {
-        let analysis = draft(&format!("monitors 3\nask 5s \"Who?\" {answers}")).analysis;
-        assert!(analysis.problems.is_empty() && analysis.line_warnings.is_empty(), "{answers}");
+        let valid = draft(&format!("monitors 3\nask 5s \"Who?\" {answers}"));
+        assert!(valid.analysis.problems.is_empty() && mistakes(&valid).is_empty(), "{answers}");
     }
 }
 
@@ -144,18 +161,40 @@ fn a_doubtful_answer_key_has_a_fix() {
 fn a_semicolon_after_never_is_an_error_with_a_fix() {
     for conditions in ["quorum a b; two_leaders", "quorum a b ；two_leaders;"] {
         let ambiguous = draft(&format!("monitors 3\nexpect by 1m never {conditions} # why\n"));
-        let Analysis { problems, scenario, .. } = &ambiguous.analysis;
-        let fixed_text = problems[0].fix.as_ref().expect("a fix").apply(&ambiguous.text);
+        let fixed_text = fix(&ambiguous);
         assert_eq!(fixed_text, "monitors 3\nexpect by 1m never quorum a b\nexpect by 1m never two_leaders # why\n");
 
-        let scenario = scenario.as_ref().expect("the draft still opens");
+        let scenario = ambiguous.analysis.scenario.as_ref().expect("the draft still opens");
         assert_eq!(scenario.expects[0].conditions.len(), 2);
-        assert!(draft(&scenario.to_text()).analysis.problems.is_empty());
+        assert_eq!(mistakes(&draft(&scenario.to_text())), []);
     }
 
     for conditions in ["leader a; serving", "never leader a serving", "never quorum a; b", "never serving; # a; b"] {
-        assert!(draft(&format!("monitors 3\nexpect at 9s {conditions}")).analysis.problems.is_empty(), "{conditions}");
+        let valid = draft(&format!("monitors 3\nexpect at 9s {conditions}"));
+        assert!(valid.analysis.problems.is_empty() && mistakes(&valid).is_empty(), "{conditions}");
     }
+}
+
+#[test]
+fn a_mistake_in_a_lesson_has_a_fix_that_repairs_its_line() {
+    for (line, fixed_line) in [
+        ("hide epochs untill 20s", "hide epochs until 20s"),
+        ("hide timers till 20s # why", "hide timers until 20s # why"),
+        ("hide votes 20s", "hide votes until 20s"),
+        ("hide votes roles 1.5 s", "hide votes roles until 1.5 s"),
+        ("hide votes timrs until 20s", "hide votes timers until 20s"),
+        (r#"ask 9s "Go." "leeder b"*"#, r#"ask 9s "Go." "leader b"*"#),
+        (r#"ask 9s kind task "Go." leader b* # why"#, r#"ask 9s kind task "Go." "leader b"* # why"#),
+        (r#"ask 9s kind task "Go." "leader b""#, r#"ask 9s kind task "Go." "leader b"*"#),
+        (r#"ask 9s id x "Go." leader b*"#, r#"ask 9s id x kind task "Go." "leader b"*"#),
+        ("ask 9s \"So?\" Yes* No\nbecause no \"It is.\"", "ask 9s \"So?\" Yes* No\nbecause No \"It is.\""),
+        ("ask 9s \"So?\" a* \"No one\"\nbecause noone \"\"", "ask 9s \"So?\" a* \"No one\"\nbecause \"No one\" \"\""),
+    ] {
+        let fixed = draft(&fix(&draft(&format!("monitors 3\n{line}\n"))));
+        assert_eq!(fixed.text, format!("monitors 3\n{fixed_line}\n"));
+        assert!(fixed.analysis.problems.is_empty() && mistakes(&fixed).is_empty(), "{line}");
+    }
+    assert_eq!(underlined_words(&draft("monitors 3\nask 9s \"So?\" Yes* No\nbecause no \"It is.\"")), ["no"]);
 }
 
 #[test]
@@ -167,7 +206,7 @@ fn an_explanation_finds_its_monitor_with_or_without_the_prefix() {
         assert_eq!(scenario.explanation_in(0, index, Lang::En), Some("So."));
     }
     let message = explain("a").analysis.problems[0].message.text(Lang::En);
-    assert!(message.ends_with("the preceding question: `mon.b c \"no one\"`"), "{message}");
+    assert!(message.ends_with("write one of `mon.b c \"no one\"`"), "{message}");
 }
 
 #[test]
@@ -245,9 +284,7 @@ fn current_line_and_expectation_results_have_the_right_indexes() {
     let draft = draft("monitors 3\nexpect at 40s leader a\nat 10s kill a\nnote 30s \"x\"\nexpect by 9s leader a");
     let current_line_at = |ms| draft.analysis.current_line(&player_at(draft.run(), Time::from_ms(ms)));
     assert_eq!([9_999, 10_000, 30_000].map(current_line_at), [None, Some(2), Some(3)]);
-    let mut check = ExpectationCheck::new(&draft);
-    while !check.advance(10) {}
-    assert_eq!(check.results(&draft), [(4, ExpectationStatus::Passed), (1, ExpectationStatus::Failed)]);
+    assert_eq!(expectation_results(&draft), [(5, ExpectationStatus::Passed), (2, ExpectationStatus::Failed)]);
 }
 
 #[test]
@@ -255,9 +292,8 @@ fn every_story_opens_as_written_and_its_expectations_hold() {
     for entry in GALLERY {
         let draft = Draft::from_run(&Player::new(entry.scenario()), None);
         assert_eq!((draft.text(), underlined_words(&draft)), (entry.text, vec![]));
-        let mut check = ExpectationCheck::new(&draft);
-        while !check.advance(1_000) {}
-        assert!(check.results(&draft).iter().all(|(_, result)| *result == ExpectationStatus::Passed), "{}", entry.slug);
+        let results = expectation_results(&draft);
+        assert!(results.iter().all(|(_, result)| *result == ExpectationStatus::Passed), "{}", entry.slug);
     }
 }
 

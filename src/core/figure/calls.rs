@@ -1,7 +1,7 @@
 //! Finds the decisions in which a monitor calls one of Ceph's functions.
 
-use super::claim::seconds;
 use super::spec::attribute_error;
+use crate::lint::claim::seconds;
 use crate::mon::branches::Procedure;
 use crate::mon::{Edition, MonId, Span, Time};
 use crate::player::Player;
@@ -88,6 +88,32 @@ pub(super) fn parse_function(attribute: &str, text: &str, edition: Edition) -> R
     let message =
         Phrase::FigureKnownFunctions.with("error", error.message.clone()).with("known", known_names.join(", "));
     Err(attribute_error(attribute, message))
+}
+
+/// Reports a function that is written with another class than the one that the figure shows, as in `Paxos::init`. The
+/// figure itself ignores the class, so that a published one still plays.
+pub(super) fn check_class(attribute: &str, text: &str, edition: Edition) -> Option<DocError> {
+    let written = text.split_whitespace().next()?;
+    let written_class = class_name(written)?;
+    let name = function_name(written);
+
+    let listed_signatures = Listings::embedded().functions(edition).map(|function| function.signature.as_str());
+    let mut signatures = listed_signatures.chain(PAXOS_FUNCTIONS.map(Procedure::ceph_function));
+    let class = class_name(signatures.find(|signature| function_name(signature) == name)?)?;
+
+    // Ceph has moved functions from the first class to the second, and an article may use either name.
+    let is_election_class = |class| matches!(class, "Elector" | "ElectionLogic");
+    if written_class == class || (is_election_class(written_class) && is_election_class(class)) {
+        return None;
+    }
+    let message = Phrase::FigureOtherClass.with("written", [written_class, "::", name].concat());
+    Some(attribute_error(attribute, message.with("function", [class, "::", name].concat())))
+}
+
+/// Returns the class in a signature such as `Elector::defer(who)`.
+fn class_name(signature: &str) -> Option<&str> {
+    let (path, _) = signature.split('(').next()?.rsplit_once("::")?;
+    path.rsplit(':').next()
 }
 
 impl CallTarget {

@@ -2,36 +2,32 @@
 
 use std::rc::Rc;
 
-use super::calls::CallTarget;
-use super::claim::{Claim, seconds};
+use super::calls::{CallTarget, check_class};
 use super::clip::Clip;
 use super::cue::FigurePosition;
 use super::links::LinkAttributes;
-use super::mistakes::{check_controls, check_script};
+use super::mistakes::{check_controls, offered_actions};
 use super::planner::{Plan, Planner};
 use super::spec::{FigureSpec, attribute_error, without_secrets};
 use super::subject::{Subject, link_ends};
-use crate::input::source_errors::{source_errors, syntax_tree};
+use crate::input::source_errors::source_errors;
+use crate::lint::claim::seconds;
+use crate::lint::{Linter, Severity};
 use crate::mon::Time;
+use crate::player::Player;
 use crate::player::phases::Phases;
-use crate::player::{ExpectationStatus, Player};
-use crate::scenario::format::read::{MonResolver, read_expectation};
-use crate::scenario::mistakes::{
-    ambiguous_numbers, has_expectation, has_joined_lines, line_mistakes, probable_mistakes,
-};
-use crate::scenario::syntax::{DocError, Node, Position, Value};
-use crate::scenario::{Expect, Scenario, When};
+use crate::scenario::mistakes::{has_expectation, has_joined_lines};
+use crate::scenario::syntax::{DocError, Position};
+use crate::scenario::{Scenario, parse};
 use crate::sim::{Action, World};
-use crate::text::{Lang, LocalizedText, Phrase};
-
-/// The number of simulation steps after which the remaining `expect` lines are reported as unchecked.
-const MAX_STEPS: usize = 2_000_000;
+use crate::text::{Lang, Phrase};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FindingKind {
-    /// The figure or link cannot run, or it has a claim that cannot be tested.
+    /// The figure or link does something other than its author wrote, or it has a claim that cannot be tested.
     Invalid,
     FalseClaim,
+    /// The figure may still work as its author wrote, for example after the reader has clicked a button.
     ProbableMistake,
     /// A lesser problem, which must not fail a build.
     Warning,
@@ -49,14 +45,6 @@ impl Finding {
     const fn about_figure(kind: FindingKind, error: DocError) -> Self {
         Self { link: None, kind, error }
     }
-
-    fn warning(place: Position, message: LocalizedText) -> Self {
-        Self::about_figure(FindingKind::Warning, DocError::new(place, message))
-    }
-
-    fn mistake(place: Position, message: impl Into<LocalizedText>) -> Self {
-        Self::about_figure(FindingKind::ProbableMistake, DocError::new(place, message))
-    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -64,8 +52,8 @@ pub struct FigureReport {
     pub findings: Vec<Finding>,
     /// The caption on which each link stops. Badges and invalid links have none.
     pub captions: Vec<Option<String>>,
-    /// The time at which the figure opens.
-    pub start: Time,
+    /// The time at which the figure opens, or `None` if it cannot play.
+    pub start: Option<Time>,
 }
 
 /// Checks a figure. The arguments are those of [`FigureSpec::parse`].
@@ -86,9 +74,13 @@ pub fn check_figure(
             return report;
         }
     };
-    report.start = spec.from;
+    report.start = Some(spec.from);
 
-    report.findings = check_scenario(text, &spec.scenario);
+    // Read the text again, because the figure treats a reader's saved actions as the author's.
+    let mut scenario = parse(text).unwrap_or_else(|_| spec.scenario.clone());
+    scenario.seed = spec.scenario.seed;
+    scenario.monitors.clone_from(&spec.scenario.monitors);
+    report.findings = check_scenario(text, &scenario, &offered_actions(&spec, links));
     let buttons = get_attribute("actions").map(without_secrets).unwrap_or_default();
     check_controls(&spec, &buttons, links, &mut report.findings);
     let mut planner = Planner::new(&spec, links);
@@ -124,9 +116,14 @@ fn check_code(
     let Some(code) = spec.code() else {
         let name = ["mon", "function"].into_iter().find(|name| get_attribute(name).is_some())?;
         let error = attribute_error(name, Phrase::FigureNeedsCode);
-        return Some(Finding::about_figure(FindingKind::ProbableMistake, error));
+        return Some(Finding::about_figure(FindingKind::Invalid, error));
     };
 
+    if let Some(function) = get_attribute("function")
+        && let Some(error) = check_class("function", &without_secrets(function), spec.scenario.edition)
+    {
+        return Some(Finding::about_figure(FindingKind::Invalid, error));
+    }
     check_call_is_shown(spec, code.target()?, links, player)
 }
 
@@ -160,7 +157,7 @@ fn check_call_is_shown(
     Some(Finding::about_figure(kind, attribute_error("function", Phrase::FigureNoCall)))
 }
 
-/// Warns about the first note that no link shows, in a figure whose events all come from its links.
+/// Reports the first note that no link shows, in a figure whose events all come from its links.
 fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> Option<Finding> {
     // Actions at 0 s count as part of the cluster's setup.
     let has_own_actions = start.script().iter().any(|entry| entry.at >= spec.from && entry.at > Time::ZERO);
@@ -181,7 +178,8 @@ fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> O
 
     let first_hidden_at = hidden_times.first()?;
     let phrase = if spec.has_steps { Phrase::FigureNoteSkipped } else { Phrase::FigureNoteNeedsSteps };
-    Some(Finding::warning(Position::NOWHERE, phrase.with("time", seconds(first_hidden_at.since(Time::ZERO)))))
+    let message = phrase.with("time", seconds(first_hidden_at.since(Time::ZERO)));
+    Some(Finding::about_figure(FindingKind::Invalid, DocError::new(Position::NOWHERE, message)))
 }
 
 /// Follows the link at `index` from `position`, and returns its final caption.
@@ -202,19 +200,24 @@ fn check_link(
         return Ok(None);
     }
 
-    let mut warn = |attribute, phrase| add_finding(FindingKind::ProbableMistake, attribute_error(attribute, phrase));
     if !spec.has_steps {
         if link.resets {
-            warn("data-reset", Phrase::FigureNeedsSteps);
+            add_finding(FindingKind::Invalid, attribute_error("data-reset", Phrase::FigureNeedsSteps));
         } else if !link.claims.is_empty() {
-            warn("data-expect", Phrase::FigureNeedsSteps);
+            add_finding(FindingKind::ProbableMistake, attribute_error("data-expect", Phrase::FigureNeedsSteps));
         }
+    }
+    if let Some(target) = &attributes.play
+        && let Some(error) = check_class("data-play", target, spec.scenario.edition)
+    {
+        add_finding(FindingKind::Invalid, error);
     }
 
     let Plan { start, cue, end } = planner.plan(spec, index, &|| position.clone())?;
-    let start_world = start.as_ref().unwrap_or(position).player.world();
-    if link.actions.first().is_some_and(|action| has_no_effect(action, start_world)) {
-        warn("data-do", Phrase::FigureRedundantAction);
+    if let Some(error) = check_effects(&link.actions, &start.as_ref().unwrap_or(position).player) {
+        // Without `steps`, the reader can give the action its effect with another link or a button.
+        let kind = if spec.has_steps { FindingKind::Invalid } else { FindingKind::ProbableMistake };
+        add_finding(kind, error);
     }
     *position = end;
 
@@ -238,6 +241,27 @@ fn check_link(
     Ok(Some([summary, explanation.unwrap_or(caption)].join(" ")))
 }
 
+/// Reports the first of a link's actions that has no effect. `start` is the position from which the link plays.
+fn check_effects(actions: &[Action], start: &Player) -> Option<DocError> {
+    let (first_action, later_actions) = actions.split_first()?;
+    if has_no_effect(first_action, start.world()) {
+        return Some(attribute_error("data-do", Phrase::FigureRedundantAction));
+    }
+    if later_actions.is_empty() {
+        return None;
+    }
+
+    let mut player = start.copy_with_recent_events();
+    for [previous_action, action] in actions.array_windows() {
+        player.apply(previous_action.clone()).ok()?;
+        if has_no_effect(action, player.world()) {
+            let message = Phrase::FigureLaterRedundantAction.with("action", player.scenario().action_text(action));
+            return Some(attribute_error("data-do", message));
+        }
+    }
+    None
+}
+
 fn has_no_effect(action: &Action, world: &World) -> bool {
     match action {
         // Even a monitor that is already participating calls an election.
@@ -246,70 +270,20 @@ fn has_no_effect(action: &Action, world: &World) -> bool {
     }
 }
 
-/// Finds the false `expect` lines and probable mistakes of a scenario. `text` is empty for a built-in one.
-pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
+/// Lists the mistakes of a scenario, which was read from `text`. `controls` are the actions that its figure offers.
+pub fn check_scenario(text: &str, scenario: &Scenario, controls: &[Action]) -> Vec<Finding> {
+    // Another seed can contradict a built-in scenario, but its claims are not the author's.
     let is_built_in = text.trim().is_empty();
-    let tree = if is_built_in { None } else { syntax_tree(text) };
 
     let mut findings = Vec::from_iter(check_line_breaks(text));
-    if let Some(tree) = &tree {
-        for message in probable_mistakes(scenario, tree) {
-            findings.push(Finding::mistake(Position::NOWHERE, message));
-        }
-        for (place, message) in ambiguous_numbers(tree) {
-            findings.push(Finding::warning(place, message));
-        }
-        for mistake in line_mistakes(scenario, tree) {
-            let kind = if mistake.is_error { FindingKind::Invalid } else { FindingKind::Warning };
-            findings.push(Finding::about_figure(kind, DocError::new(mistake.at, mistake.message)));
-        }
-        if let Some(message) = check_script(scenario) {
-            findings.push(Finding::warning(Position::NOWHERE, message));
-        }
-    }
-    findings.extend(check_expectations(scenario, tree.as_ref(), is_built_in));
-    findings
-}
-
-/// Plays the scenario, and reports the `expect` lines that are false, doubtful or unchecked.
-fn check_expectations(scenario: &Scenario, tree: Option<&Value>, is_built_in: bool) -> Vec<Finding> {
-    let mut player = Player::new(scenario.clone());
-    // An expectation gets its result only after its time has passed.
-    let end = scenario.expects.last().map_or(Time::ZERO, |expect| expect.when.time().just_after());
-    player.seek_incrementally(end, MAX_STEPS);
-
-    // Read all results first, because explaining a failure rewinds the player.
-    let limit_reached_at = player.limit_reached_at();
-    let rows = player.expectations().rows().to_vec();
-    let warnings: Vec<Option<LocalizedText>> = (0..rows.len()).map(|index| player.expectation_warning(index)).collect();
-
-    // Another seed can contradict a built-in scenario, but those claims are not the author's.
-    let finding =
-        |kind, error| Finding::about_figure(if is_built_in { FindingKind::ProbableMistake } else { kind }, error);
-
-    let mut findings = Vec::new();
-    for (index, (expect, status)) in rows.into_iter().enumerate() {
-        let place = || tree.and_then(|tree| locate(&expect, tree, scenario)).unwrap_or(Position::NOWHERE);
-        if let Some(message) = &warnings[index] {
-            findings.push(Finding::warning(place(), message.clone()));
-        }
-
-        let is_unchecked =
-            status == ExpectationStatus::Pending || limit_reached_at.is_some_and(|at| at <= expect.when.time());
-        if status == ExpectationStatus::Void {
-            let message = Phrase::CliExpectVoid.with("expect", scenario.named_expect_line(&expect));
-            findings.push(Finding::warning(place(), message));
-        } else if is_unchecked {
-            findings.push(finding(FindingKind::Invalid, DocError::new(place(), Phrase::ClaimUnchecked)));
-        } else if status == ExpectationStatus::Failed {
-            seek_failure(&mut player, index, &expect);
-            let claim = Claim {
-                text: scenario.named_expect_line(&expect),
-                is_negated: expect.never,
-                conditions: expect.conditions.clone(),
-            };
-            findings.push(finding(FindingKind::FalseClaim, DocError::new(place(), claim.refutation(&player))));
-        }
+    for mistake in Linter::with_controls(text, scenario, controls).finish() {
+        let kind = match mistake.severity {
+            Severity::Warning => FindingKind::Warning,
+            _ if is_built_in => FindingKind::ProbableMistake,
+            Severity::Error | Severity::Unchecked => FindingKind::Invalid,
+            Severity::FalseClaim => FindingKind::FalseClaim,
+        };
+        findings.push(Finding::about_figure(kind, mistake.to_error()));
     }
     findings
 }
@@ -319,35 +293,9 @@ fn check_line_breaks(text: &str) -> Option<Finding> {
         return None;
     }
 
-    // An `expect` statement in the middle of a line has become part of a comment, a title or a list of names.
+    // A comment may quote a statement, but an `expect` statement there would be a claim that is never tested.
     let mut line_tails = text.lines().filter_map(|line| Some(line.trim().split_once(char::is_whitespace)?.1));
-    let kind = if line_tails.any(has_expectation) { FindingKind::Invalid } else { FindingKind::ProbableMistake };
+    let may_be_comment = text.trim().lines().count() > 1 && text.contains('#') && !line_tails.any(has_expectation);
+    let kind = if may_be_comment { FindingKind::ProbableMistake } else { FindingKind::Invalid };
     Some(Finding::about_figure(kind, DocError::new(Position::NOWHERE, Phrase::FigureJoinedLines)))
-}
-
-/// Moves to the moment at which the expectation at `index` fails. Only `by … never` fails before its time.
-fn seek_failure(player: &mut Player, index: usize, expect: &Expect) {
-    if let When::By(deadline) = expect.when
-        && expect.never
-    {
-        player.restart();
-        while player.next_at().is_some_and(|at| at <= deadline) {
-            player.process_next();
-            let (_, status) = player.expectations().rows()[index];
-            if status == ExpectationStatus::Failed {
-                return;
-            }
-        }
-    }
-    player.seek(expect.when.time());
-}
-
-fn locate(expect: &Expect, tree: &Value, scenario: &Scenario) -> Option<Position> {
-    let root = Node::root(tree);
-    let list = root.get("expect")?;
-
-    let mons_by_rank = scenario.by_rank();
-    let mons = MonResolver::new(&scenario.monitors, &mons_by_rank);
-    let node = list.items_or_self().find(|node| read_expectation(node, &mons).as_ref() == Ok(expect))?;
-    Some(node.value.at)
 }

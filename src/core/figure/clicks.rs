@@ -50,6 +50,11 @@ impl ClickActions {
         self.0.iter().map(ClickAction::example)
     }
 
+    /// Returns each action as it applies to each monitor.
+    pub(super) fn all(&self) -> impl Iterator<Item = &Action> {
+        self.0.iter().flat_map(|action| &action.by_monitor)
+    }
+
     /// Says what a click does: "Click a monitor to kill or restart it".
     pub fn hint(&self, lang: Lang) -> String {
         let mut effects: Vec<&str> = Vec::new();

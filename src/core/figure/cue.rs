@@ -1,10 +1,10 @@
 //! Works out what a link plays from a position of the run. The page and `monscope check` both follow the result.
 
 use super::calls::{CallTarget, FunctionCall, SearchStart};
-use super::claim::seconds;
 use super::clip::{Clip, PhaseChoice, clip_start};
 use super::links::{PlayTarget, ProseLink};
 use super::spec::{FigureSpec, attribute_error, check_reachable};
+use crate::lint::claim::seconds;
 use crate::mon::{Kind, Time};
 use crate::player::Player;
 use crate::player::phases::{PhaseKind, Phases};

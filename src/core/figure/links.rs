@@ -2,8 +2,8 @@
 
 use super::actions::{parse_actions, split_list};
 use super::calls::{CallTarget, function_names};
-use super::claim::Claim;
 use super::spec::{attribute_error, parse_time, without_secrets};
+use crate::lint::claim::Claim;
 use crate::mon::{MonId, Time};
 use crate::player::phases::PhaseKind;
 use crate::scenario::Scenario;

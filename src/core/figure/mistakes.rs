@@ -1,4 +1,4 @@
-//! Finds the actions of a figure that are valid, but probably do not do what their author meant.
+//! Finds the actions of a figure that are valid, but do not do what their author meant.
 
 use super::actions::{split_list, statement};
 use super::check::{Finding, FindingKind};
@@ -8,21 +8,26 @@ use super::spec::{FigureSpec, attribute_error};
 use crate::mon::Strategy;
 use crate::scenario::Scenario;
 use crate::scenario::format::text;
-use crate::scenario::mistakes::{ambiguous_numbers, check_references};
+use crate::scenario::mistakes::{
+    AuthorMistake, Severity, ambiguous_numbers, check_disallow, check_references, leaves_classic,
+};
+use crate::scenario::syntax::Position;
 use crate::sim::Action;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::LocalizedText;
 
-/// Adds the warnings about links and buttons to `findings`, each only once. `buttons` is the `actions` attribute.
+/// Returns the actions of all links, buttons and clicks.
+pub(super) fn offered_actions(spec: &FigureSpec, links: &[LinkAttributes]) -> Vec<Action> {
+    let link_actions = links.iter().filter_map(|link| link.parse(&spec.scenario).ok()).flat_map(|link| link.actions);
+    spec.actions.iter().chain(spec.clicks.all()).cloned().chain(link_actions).collect()
+}
+
+/// Adds the mistakes in links and buttons to `findings`, each only once. `buttons` is the `actions` attribute.
 pub(super) fn check_controls(spec: &FigureSpec, buttons: &str, links: &[LinkAttributes], findings: &mut Vec<Finding>) {
     let scenario = &spec.scenario;
     let parsed: Vec<ProseLink> = links.iter().map(|link| link.parse(scenario).unwrap_or_default()).collect();
     let is_classic = stays_classic(scenario);
 
     let offers_strategy = has_strategy_change(&parsed) || spec.actions.iter().any(leaves_classic);
-    if offers_strategy {
-        // The reader can give the scenario's own lines their effect.
-        findings.retain(|finding| !finding.error.message.contains(Phrase::MistakeClassic));
-    }
 
     for (index, link) in parsed.iter().enumerate() {
         // With `steps`, a link runs after exactly the links since the last reset. Otherwise, any order is possible.
@@ -33,67 +38,44 @@ pub(super) fn check_controls(spec: &FigureSpec, buttons: &str, links: &[LinkAttr
             offers_strategy
         };
 
-        let mut messages = check_names_and_numbers(links[index].actions.as_deref().unwrap_or_default(), scenario);
+        let mut mistakes = check_names_and_numbers(links[index].actions.as_deref().unwrap_or_default(), scenario);
         if is_classic && !may_follow_strategy_change {
-            messages.extend(check_disallow(&link.actions, scenario));
+            mistakes.extend(check_disallow(&link.actions, scenario).map(to_error));
         }
-        add_new_warnings(findings, Some(index), "data-do", messages);
+        add_new_findings(findings, Some(index), "data-do", mistakes);
     }
 
-    let mut messages = check_names_and_numbers(&without_wildcards(buttons), scenario);
+    let mut mistakes = check_names_and_numbers(&without_wildcards(buttons), scenario);
     if is_classic && !offers_strategy {
         let actions: Vec<Action> = spec.actions.iter().chain(spec.clicks.examples()).cloned().collect();
-        messages.extend(check_disallow(&actions, scenario));
+        mistakes.extend(check_disallow(&actions, scenario).map(to_error));
     }
-    messages.extend(spec.clicks.check_order());
-    add_new_warnings(findings, None, "actions", messages);
+    mistakes.extend(spec.clicks.check_order().map(to_error));
+    add_new_findings(findings, None, "actions", mistakes);
 }
 
-/// Adds a warning for each message that is not among the findings yet.
-fn add_new_warnings(findings: &mut Vec<Finding>, link: Option<usize>, attribute: &str, messages: Vec<LocalizedText>) {
-    for message in messages {
-        let error = attribute_error(attribute, message);
-        if findings.iter().all(|finding| finding.error.message != error.message) {
-            findings.push(Finding { link, kind: FindingKind::Warning, error });
+fn to_error(message: LocalizedText) -> AuthorMistake {
+    AuthorMistake::error(Position::NOWHERE, message)
+}
+
+/// Adds each mistake that is not among the findings yet.
+fn add_new_findings(findings: &mut Vec<Finding>, link: Option<usize>, attribute: &str, mistakes: Vec<AuthorMistake>) {
+    for AuthorMistake { severity, message, .. } in mistakes {
+        if findings.iter().all(|finding| finding.error.message != message) {
+            let kind = if severity == Severity::Warning { FindingKind::Warning } else { FindingKind::Invalid };
+            findings.push(Finding { link, kind, error: attribute_error(attribute, message) });
         }
     }
 }
 
-/// Warns if the scenario itself disallows a leader under the classic strategy.
-pub(super) fn check_script(scenario: &Scenario) -> Option<LocalizedText> {
-    // An answer or the second run of a comparison can change the strategy.
-    if scenario.strategy != Strategy::Classic || !scenario.questions.is_empty() || !scenario.compare.is_empty() {
-        return None;
-    }
-
-    // Treat the initial list of disallowed leaders as an action, unless a later change of strategy gives it an effect.
-    let mut actions = Vec::new();
-    if let Some(mon) = scenario.disallowed.first()
-        && stays_classic(scenario)
-    {
-        actions.push(Action::Disallow(*mon));
-    }
-    actions.extend(scenario.timeline().into_iter().map(|entry| entry.action));
-    check_disallow(&actions, scenario)
-}
-
-/// Warns about monitor names and numbers in a list of actions that were probably meant otherwise.
-fn check_names_and_numbers(list: &str, scenario: &Scenario) -> Vec<LocalizedText> {
-    let mut messages = Vec::new();
+/// Finds the monitor names and numbers in a list of actions that were probably meant otherwise.
+fn check_names_and_numbers(list: &str, scenario: &Scenario) -> Vec<AuthorMistake> {
+    let mut mistakes = Vec::new();
     for tree in split_list(list).filter_map(|action| text::parse_for(&statement(&action), scenario).ok()) {
-        messages.extend(check_references(scenario, &tree));
-        messages.extend(ambiguous_numbers(&tree).into_iter().map(|(_, message)| message));
+        mistakes.extend(check_references(scenario, &tree));
+        mistakes.extend(ambiguous_numbers(&tree));
     }
-    messages
-}
-
-/// Warns about the first `disallow` that precedes any change of strategy. `actions` must start under the classic
-/// strategy, which never commits that command.
-fn check_disallow(actions: &[Action], scenario: &Scenario) -> Option<LocalizedText> {
-    actions.iter().take_while(|action| !leaves_classic(action)).find_map(|action| {
-        let Action::Disallow(mon) = action else { return None };
-        Some(Phrase::MistakeClassic.with("name", &scenario.monitors[mon.index()].name))
-    })
+    mistakes
 }
 
 fn stays_classic(scenario: &Scenario) -> bool {
@@ -102,8 +84,4 @@ fn stays_classic(scenario: &Scenario) -> bool {
 
 fn has_strategy_change(links: &[ProseLink]) -> bool {
     links.iter().flat_map(|link| &link.actions).any(leaves_classic)
-}
-
-fn leaves_classic(action: &Action) -> bool {
-    matches!(action, Action::SetStrategy(strategy) if *strategy != Strategy::Classic)
 }

@@ -3,7 +3,6 @@
 pub mod actions;
 pub mod calls;
 pub mod check;
-mod claim;
 pub mod clicks;
 pub mod clip;
 pub mod code;

@@ -277,7 +277,7 @@ fn messages_that_wait_for_a_paused_monitor_do_not_prolong_a_phase() -> Result<()
 
 #[test]
 fn the_checker_says_what_happened_instead() {
-    use FindingKind::{FalseClaim, Invalid, ProbableMistake};
+    use FindingKind::{FalseClaim, Invalid};
     let report = check(
         "monitors 3\nlatency 40ms\nexpect at 9s leader b\nexpect by 5s never state a electing",
         &[("steps", ""), ("from", "10s")],
@@ -290,12 +290,12 @@ fn the_checker_says_what_happened_instead() {
         ],
     );
     let expected = [
-        (None, FalseClaim, 4, "is false: at 0.08s, `state a` is electing"),
         (None, FalseClaim, 3, "`expect at 9s leader b` is false: at 9s, mon.a is the leader, and the quorum is a b c"),
+        (None, FalseClaim, 4, "is false: at 0.08s, `state a` is electing"),
         (Some(0), FalseClaim, 0, "data-expect: `leader b epoch 8` is false: at 30s, `epoch` is 6"),
         (Some(0), FalseClaim, 0, "`state a` is down"),
         (Some(1), Invalid, 0, "this run has no Commit phase"),
-        (Some(2), ProbableMistake, 0, "has no effect"),
+        (Some(2), Invalid, 0, "has no effect"),
         (Some(3), Invalid, 0, "data-mon: "),
         (Some(4), Invalid, 0, "not checked"),
     ];
@@ -442,7 +442,7 @@ fn the_checker_reports_wrong_monitors_and_functions() {
         ("code", ("function", "deferr"), Invalid, "did you mean `defer`?"),
         ("code", ("function", "declare_victory"), Invalid, "function: `declare_victory` is not a function in this"),
         ("code", ("function", "victory"), ProbableMistake, "function: the monitor has not called"),
-        ("cluster", ("mon", "a"), ProbableMistake, "mon: the browser ignores"),
+        ("cluster", ("mon", "a"), Invalid, "mon: the browser ignores"),
     ] {
         let found: Vec<_> = findings(view, attribute).iter().map(|it| (it.kind, it.error.to_string())).collect();
         assert!(found.len() == 1 && found[0].0 == kind && found[0].1.contains(expected), "{attribute:?}: {found:?}");

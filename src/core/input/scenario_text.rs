@@ -179,6 +179,11 @@ pub fn is_lone_sentence(text: &str) -> bool {
     text.starts_with("Monitors ") && split_lines(text).count() == 1 && !is_statement(text)
 }
 
+/// Whether a text has a statement or a JSON scenario.
+pub fn has_statements(text: &str) -> bool {
+    first_statement_line(text).is_some()
+}
+
 /// Returns the number of the first line that is a statement or begins a JSON scenario.
 pub(super) fn first_statement_line(document: &str) -> Option<u32> {
     let json_line = split_at_json_scenario(document).map(|(before, _, _)| before.matches('\n').count() + 1);

@@ -7,7 +7,6 @@ use super::document::{Document, mask_secret_keys};
 use super::exported_page::exported_scenario;
 use super::scenario_text::ScenarioText;
 use crate::scenario;
-use crate::scenario::mistakes::{all_warnings, line_mistakes};
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::{DocError, Value, json};
@@ -44,16 +43,10 @@ pub fn source_errors(text: &str, first_error: DocError) -> Vec<SourceError> {
     quote_lines(errors, text)
 }
 
-/// Lists the errors that do not keep a scenario from opening, such as those in the answer key of a lesson.
-pub fn line_errors(text: &str, document: &Document) -> Vec<SourceError> {
-    if document.scenario.questions.is_empty() && document.scenario.expects.is_empty() {
-        return Vec::new();
-    }
-    let Some(tree) = syntax_tree(text) else { return Vec::new() };
-
-    let mistakes = line_mistakes(&document.scenario, &tree).into_iter().filter(|mistake| mistake.is_error);
-    let errors = mistakes.map(|mistake| DocError::new(mistake.at, mistake.message)).collect();
-    quote_lines(errors, mask_secret_keys(text).as_deref().unwrap_or(text))
+/// Quotes the lines of `errors`, which were found in the valid scenario file `text`.
+pub fn with_source_lines(errors: Vec<DocError>, text: &str) -> Vec<SourceError> {
+    let text = unwrap_export(text);
+    quote_lines(errors, mask_secret_keys(&text).as_deref().unwrap_or(&text))
 }
 
 fn quote_lines(errors: Vec<DocError>, text: &str) -> Vec<SourceError> {
@@ -73,18 +66,10 @@ fn with_other_errors(first_error: DocError, text: &str) -> Vec<DocError> {
     errors
 }
 
-/// Lists the warnings for the author of the file that `document` was read from.
-pub fn source_warnings(text: &str, document: &Document) -> Vec<LocalizedText> {
+/// Lists the warnings about the status output that `document` was derived from.
+pub fn status_warnings(text: &str, document: &Document) -> Vec<LocalizedText> {
     let mut warnings = document.scenario.remarks();
-    if document.is_status() {
-        warnings.extend(ignored_lines_warning(text, &document.status_outputs));
-        return warnings;
-    }
-
-    if let Some(tree) = syntax_tree(text) {
-        warnings.extend(all_warnings(&document.scenario, &tree));
-        warnings.extend(line_mistakes(&document.scenario, &tree).into_iter().map(|mistake| mistake.message));
-    }
+    warnings.extend(ignored_lines_warning(text, &document.status_outputs));
     warnings
 }
 

@@ -9,6 +9,7 @@ mod answers;
 mod bookmark;
 mod course;
 mod hand_in;
+pub(crate) mod idle_attempt;
 pub mod outline;
 mod progress;
 #[cfg(test)]
@@ -142,6 +143,10 @@ impl Lesson {
 
     pub fn has_unanswered(&self) -> bool {
         self.first_unanswered_step().is_some()
+    }
+
+    pub(crate) const fn is_in_task(&self) -> bool {
+        self.task_attempt.is_some()
     }
 
     pub const fn is_looping(&self) -> bool {

@@ -1,8 +1,9 @@
 //! Tracks an attempt at a task: whether its goal was reached, using only the allowed actions.
 
+use super::idle_attempt::{IdleAttempt, IdleOutcome};
 use crate::mon::{Span, Time};
 use crate::player::Player;
-use crate::scenario::{By, Scripted};
+use crate::scenario::{By, Question, Scripted};
 use crate::sim::Action;
 use crate::text::{LocalizedText, Phrase};
 
@@ -10,6 +11,8 @@ use crate::text::{LocalizedText, Phrase};
 const MAX_SKIP_DURATION: Span = Span::from_secs(30);
 /// Maximum simulation steps in `skip_ahead`, so that a large or busy cluster does not freeze the page.
 const MAX_SKIP_STEPS: usize = 20_000;
+/// Maximum simulation steps to reach the start of a task, and again to test whether it solves itself.
+const MAX_IDLE_STEPS: usize = 200_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TaskStatus {
@@ -65,7 +68,7 @@ pub(super) struct TaskAttempt {
     last_unmet: Option<RunMoment>,
     /// How the task was solved. `None` while it is unsolved, after a page reload, and after a seek past the goal.
     pub(super) solution: Option<Solution>,
-    /// The error message, if the goal is not a valid condition.
+    /// The error message, if the goal is not a valid condition, or is met without any action.
     goal_error: Option<LocalizedText>,
 }
 
@@ -75,8 +78,7 @@ impl TaskAttempt {
     }
 
     pub(super) fn goal<'a>(&self, player: &'a Player) -> &'a str {
-        let answer = player.scenario().questions.get(self.question_index).and_then(|question| question.answers.first());
-        answer.map_or("", |answer| answer.text.trim())
+        player.scenario().questions.get(self.question_index).map_or("", Question::goal)
     }
 
     pub(super) fn solved_at(&self) -> Option<Time> {
@@ -87,9 +89,22 @@ impl TaskAttempt {
     pub(super) fn watch_goal(&mut self, player: &mut Player) {
         let goal = self.goal(player).to_owned();
         self.goal_error = match player.add_breakpoint(&goal) {
+            Ok(()) if self.solves_itself(player) => Some(Phrase::TaskSolvesItself.into()),
             Ok(()) => None,
             Err(error) => Some(Phrase::TaskBadGoal.with("error", error.message.clone())),
         };
+    }
+
+    /// Whether the goal is met without any action. The linter reports this, but a published lesson still opens.
+    fn solves_itself(&self, player: &Player) -> bool {
+        let Some(task) = player.scenario().questions.get(self.question_index) else { return false };
+        let mut idle_player = Player::new(player.rerun_scenario(false).plain());
+        if !idle_player.seek_incrementally(task.at, MAX_IDLE_STEPS) {
+            return false;
+        }
+
+        let outcome = IdleAttempt::new(idle_player, task.goal()).advance(MAX_IDLE_STEPS);
+        matches!(outcome, Some(IdleOutcome::MetAtStart | IdleOutcome::MetAt(_)))
     }
 
     /// Marks the attempt as solved if it has reached the goal within the rules, and as open if its solution was undone.
@@ -174,31 +189,47 @@ impl TaskAttempt {
         {
             return Some(Phrase::TaskRequired.with("action", scenario.action_text(missing_action)));
         }
+
+        // The goal can also come by itself after a long wait, or because of an earlier answer.
+        if user_actions.is_empty() && self.is_at_goal(player) {
+            return Some(Phrase::TaskNoAction.into());
+        }
         None
     }
 }
 
-/// Fast-forwards the player, and returns whether it stopped at a breakpoint such as the task's goal. Advances one event
-/// at a time, because seeking would ignore breakpoints.
+/// Fast-forwards the player, and returns whether it stopped at a breakpoint such as the task's goal.
 pub(super) fn skip_ahead(player: &mut Player) -> bool {
     let deadline = player.now() + MAX_SKIP_DURATION;
     player.pause_at(None);
+    advance_to_goal(player, deadline, MAX_SKIP_STEPS) == Advance::Stopped
+}
 
-    for _ in 0..MAX_SKIP_STEPS {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Advance {
+    /// A breakpoint was triggered.
+    Stopped,
+    ReachedDeadline,
+    OutOfSteps,
+}
+
+/// Advances one event at a time, because seeking would ignore breakpoints.
+pub(super) fn advance_to_goal(player: &mut Player, deadline: Time, max_steps: usize) -> Advance {
+    for _ in 0..max_steps {
         let next_event_at = player.next_at().filter(|at| *at <= deadline);
         let has_stopped = player.advance_to_stop(next_event_at.unwrap_or(deadline));
         if has_stopped {
-            return true;
+            return Advance::Stopped;
         }
         if next_event_at.is_none() {
             player.advance_to(deadline);
-            return false;
+            return Advance::ReachedDeadline;
         }
 
         player.process_next();
         if player.triggered_breakpoint().is_some() {
-            return true;
+            return Advance::Stopped;
         }
     }
-    false
+    Advance::OutOfSteps
 }

@@ -68,6 +68,11 @@ impl Breakpoint {
         })
     }
 
+    /// Returns the conditions as they were written. `branch any` has none.
+    pub(crate) fn conditions(&self) -> &[Condition] {
+        if self.matches_any_branch { &[] } else { &self.conditions }
+    }
+
     /// Returns the expectations that hold if the breakpoint is met at the end of the instant `at`. No expectation can
     /// express `branch any`.
     pub(crate) fn expectations_at(&self, at: Time) -> Vec<Expect> {

@@ -1,11 +1,9 @@
 //! Evaluates a scenario's `expect` lines during a run.
 
-use super::Player;
 use super::conditions::{all_conditions_hold, needs_full_period};
 use crate::mon::Time;
 use crate::scenario::{Condition, Expect, Scenario, When};
 use crate::sim::{Trace, World};
-use crate::text::{LocalizedText, Phrase};
 
 /// The status of an expectation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,29 +28,6 @@ pub struct Expectations {
     misleading_rows: Vec<usize>,
 }
 
-#[doc(hidden)]
-impl Player {
-    /// Returns a warning if the `expect by` line at `index` was met before the first fault, but is false at its
-    /// deadline. Such a line passes, although its author probably meant it to test the recovery.
-    pub fn expectation_warning(&self, index: usize) -> Option<LocalizedText> {
-        let expectations = &self.expectations;
-        let (expect, _) = expectations.rows.get(index)?;
-        let deadline = expect.when.time();
-
-        // A run can end exactly at the deadline, before the row is evaluated again.
-        let is_at_deadline = self.now() == deadline && self.next_at().is_none_or(|at| at > deadline);
-        let is_false_now = is_at_deadline
-            && expectations.rows_to_recheck.contains(&index)
-            && !all_conditions_hold(&expect.conditions, deadline, &self.world, &self.trace);
-        if !is_false_now && !expectations.misleading_rows.contains(&index) {
-            return None;
-        }
-
-        let line = self.scenario().named_expect_line(expect);
-        Some(Phrase::MistakeMetBeforeFault.with("expect", line).with("at", deadline.to_string()))
-    }
-}
-
 impl Expectations {
     pub(crate) fn new(expects: &[Expect]) -> Self {
         Self {
@@ -72,7 +47,21 @@ impl Expectations {
         Self { first_fault_at: first_fault.map_or(Time::ZERO, |fault| fault.at), ..Self::new(&scenario.expects) }
     }
 
-    /// Whether every expectation has its result, and any warning about it.
+    /// Whether the `expect by` line at `index` was met before the first fault, but is false at its deadline. Such a line
+    /// passes, although its author meant it to test the recovery.
+    pub(crate) fn is_misleading(&self, index: usize) -> bool {
+        self.misleading_rows.contains(&index)
+    }
+
+    /// Whether a line can still turn out to be misleading after `now`.
+    pub(crate) fn may_mislead(&self, now: Time) -> bool {
+        let is_due_after_fault = |(expect, _): &(Expect, ExpectationStatus)| {
+            !expect.never && matches!(expect.when, When::By(deadline) if deadline > self.first_fault_at)
+        };
+        !self.rows_to_recheck.is_empty() || (now < self.first_fault_at && self.rows.iter().any(is_due_after_fault))
+    }
+
+    /// Whether every expectation has its result, and none can still turn out to be misleading.
     pub(crate) const fn is_final(&self) -> bool {
         self.undecided_count == 0 && self.rows_to_recheck.is_empty()
     }
@@ -152,7 +141,7 @@ impl Expectations {
                 *status = if expect.never { ExpectationStatus::Failed } else { ExpectationStatus::Passed };
                 self.undecided_count -= 1;
 
-                // A later fault can make the conditions false again. See `Player::expectation_warning`.
+                // A later fault can make the conditions false again. See `is_misleading`.
                 let is_fault_pending = now < self.first_fault_at && self.first_fault_at < deadline;
                 if !expect.never && is_fault_pending {
                     self.rows_to_recheck.push(index);
@@ -166,6 +155,7 @@ impl Expectations {
 mod tests {
     use super::*;
     use crate::mon::Kind;
+    use crate::player::Player;
     use crate::scenario::parse;
     use crate::sim::EventKind;
 

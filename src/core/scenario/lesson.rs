@@ -48,6 +48,23 @@ impl Question {
         matches!(&self.answers[..], [answer] if answer.is_correct && answer.text.contains([' ', '_']))
     }
 
+    /// Returns the condition that solves a task.
+    pub(crate) fn goal(&self) -> &str {
+        self.answers.first().map_or("", |answer| answer.text.trim())
+    }
+
+    /// Joins the answers if they could be a goal that lacks its quotes or its asterisk, as in `leader b*`.
+    pub(crate) fn answers_as_goal(&self) -> Option<String> {
+        let (_, earlier_answers) = self.answers.split_last()?;
+        let is_single_word = |answer: &Answer| !answer.text.contains(' ');
+        let are_words_of_goal =
+            self.answers.iter().all(is_single_word) && !earlier_answers.iter().any(|answer| answer.is_correct);
+        if !earlier_answers.is_empty() && !are_words_of_goal {
+            return None;
+        }
+        Some(self.answers.iter().map(|answer| answer.text.as_str()).collect::<Vec<_>>().join(" "))
+    }
+
     /// Whether the question counts toward the score of first guesses. A question without a correct answer is a poll.
     pub(crate) fn is_scored(&self) -> bool {
         !self.is_task() && self.answers.iter().any(|answer| answer.is_correct)

@@ -22,7 +22,6 @@ mod overlays;
 mod rank_order;
 pub(crate) mod recovery;
 mod release;
-mod remarks;
 pub mod settings;
 pub mod syntax;
 mod variant;

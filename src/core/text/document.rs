@@ -138,19 +138,22 @@ phrases! {
     DocTimeOrder = "the end time ({to} s) is before the start time ({from} s)",
     DocLongScript = "the script has {count} actions, but the limit is {most}",
     DocNoAnswers = "a question must have at least one answer",
-    DocNoSuchAnswer = "this value is not one of the answers to the preceding question: `{answers}`",
+    DocNoSuchAnswer = "this is not an answer to the preceding question; write one of `{answers}`",
+    DocNoSuchAnswerNear = "this is not an answer to the preceding question; did you mean `{near_answer}`?",
 
-    // Warnings about valid scenarios that may not do what the author intends.
-    RemarkDown = "The script never starts {mons}. A `boot` of an initial monitor replaces the automatic \
-        startup. To start all monitors, use `at 0s boot`.",
-    RemarkUnheeded = "The `classic` strategy ignores the list of disallowed leaders, so {mons} can still be elected.",
+    // Mistakes in scenarios that can still run.
+    RemarkDown = "The script never starts {mons}. A `boot` of an initial monitor replaces the automatic startup. To \
+        start all monitors, use `at 0s boot`; to start one later, give it `starts down` in a `mon` line.",
+    RemarkUnheeded = "The `classic` strategy ignores the list of disallowed leaders, so {mons} can still be elected. \
+        To apply the list, use `strategy disallow`.",
     RemarkNoSites = "mon.{mon} is the tiebreaker, but the other monitors are not split across two other sites. Assign \
         monitors to sites with lines such as `mon 0 location dc1`.",
-    RemarkIdle = "{option} has no effect on the simulation.",
+    RemarkIdle = "{option} has no effect on the simulation; remove it.",
     RemarkModern = "{option} has no effect in Luminous; add `edition modern`.",
     RemarkNewOnly = "{option} applies only to a cluster that is created during the simulation. For an existing \
         cluster, use `strategy`.",
-    RemarkNotes = "There are several notes at {time} s; only the last one is shown.",
+    RemarkNotes = "There are several notes at {time} s, and only the last one is shown. Merge them, or give each its \
+        own time.",
     MistakeName = "The word `{word}` is read as a monitor's name, so the number of monitors is {count}. Write a count \
         (`monitors 5`) or only the names (`monitors a b c`). If it is a name, write `mon.{word}`.",
     MistakePeriod = "The period in `{word}` is read as punctuation, not as part of a monitor's name. Remove it.",
@@ -165,15 +168,17 @@ phrases! {
         `{line}`; to rule out only their combination, write `never {conditions}`",
     MistakeNewName = "The word `{word}` is read as the name of a new monitor. List each monitor by name, or use `boot` \
         alone to start all of them.",
-    MistakeSimilarName = "`{word}` is a new monitor, not mon.{name}. Check its spelling and letter case.",
+    MistakeSimilarName = "`{word}` is a new monitor, not mon.{name}. Check its spelling and letter case, or give the \
+        new monitor a more distinct name.",
     MistakeRank = "`{number}` is a rank, which means mon.{name}. For the monitor with that name, write \
         `mon.{number}`.",
-    MistakeBranch = "Branch `{id}` exists only in `edition {edition}`, so no monitor in this scenario can take it.",
+    MistakeBranch = "Branch `{id}` exists only in `edition {edition}`, so no monitor in this scenario can take it. \
+        Change the branch or the edition.",
     MistakeMetBeforeFault = "`{expect}` was already met before the first fault, and is false at {at} s. To test the \
         state after the fault, use `expect at`.",
     MistakeClassic = "Disallowing mon.{name} has no effect under the `classic` strategy. Add `strategy disallow` to \
         the scenario.",
-    MistakeNoEffect = "The action `{action}` has no effect: {reason}.",
+    MistakeNoEffect = "The action `{action}` has no effect: {reason}. Correct or remove it.",
     MistakeDown = "mon.{name} is down at that time; `restart` starts it",
     MistakePaused = "mon.{name} is paused at that time",
     MistakeNotPaused = "mon.{name} is not paused at that time",
@@ -181,6 +186,20 @@ phrases! {
     MistakeMember = "mon.{name} is already in the monmap",
     MistakeAllowed = "mon.{name} has not been disallowed",
     MistakeNotCut = "there is no cut, partition or filter for it to undo at that time",
+    MistakeDuplicateAnswer = "this question already has this answer; remove or reword one of the two",
+    MistakeImplicitTask = "a single answer is read as the goal of a task, but this is not a condition: {error}; for a \
+        multiple-choice question, add another answer",
+    MistakeGoalAsChoice = "this is read as a multiple-choice question; for a task, write `kind task` before the \
+        question, and the goal as `{goal}*`; otherwise, write `kind choice`",
+    MistakeGoalAtStart = "this goal already holds when the task starts, at {at} s; change the goal or the time of the \
+        task",
+    MistakeGoalByScript = "this goal is reached at {at} s without any action by the student; change the goal, start \
+        the task later, or remove the action that solves it",
+    MistakeRequiredForbidden = "this task requires `{action}`, but does not allow that action; change `require`, \
+        `forbid` or `only`",
+    MistakeNothingAllowed = "this task allows no action, because `forbid` lists every action in `only`; remove one of \
+        the two lines",
+    MistakeLimitTooLow = "this task requires more actions than its `limit` allows; write `limit {count}`",
 
     // Ceph's options.
     DocOption = "an option",

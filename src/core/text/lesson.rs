@@ -45,6 +45,9 @@ phrases! {
     TaskOverLimit = "Not solved: you used too many actions. The limit is {limit}.",
     TaskRequired = "Not solved: this task requires `{action}`.",
     TaskBadGoal = "The goal of this task is not a valid condition: {error}",
+    TaskSolvesItself = "This task does not count, because its goal is met without any action. Its author needs to \
+        correct it.",
+    TaskNoAction = "Not solved: the goal was reached without any action of yours.",
     GoalMet = "Goal met: `{expect}`",
     GoalNotMet = "Goal not met: `{expect}`",
     GoalRejected = "Goal not met: the attempt did not reach it within the task's rules.",
@@ -68,7 +71,9 @@ phrases! {
     DocQuestionKind = "a question type",
     DocActionLimit = "an action count",
     DocRuleOfChoice = "`{name}` applies only to tasks, but this is a multiple-choice question",
-    DocTaskAnswers = "a task needs exactly one answer: its goal, marked as correct",
+    DocTaskAnswers = "a task has exactly one answer: its goal, in quotes and followed by an asterisk, as in `\"leader \
+        b\"*`",
+    DocTaskGoal = "the goal of a task must be in quotes and followed by an asterisk; write `{marked_goal}`",
     DocTaskScript = "the answer to a task cannot have scripted actions; remove them",
     DocAnswerTooEarly = "the actions that an answer triggers must be scheduled later than the question",
     TaskReached = "The goal was reached {span} after {action}.",

@@ -23,7 +23,7 @@ use super::controls::presenter::PresenterHelp;
 use super::controls::toolbar::{Toolbar, has_toolbar};
 use super::controls::transport::{Transport, close_menu_on_click, playback_status, use_clock};
 use super::controls::{breakpoints, context_menu, keyboard};
-use super::dialogs::export::PrintSheet;
+use super::dialogs::export::{ExportGuard, PrintSheet};
 use super::dialogs::share::{EmbedDialog, ShareDialog};
 use super::dialogs::{help, notifications, share};
 use super::editor::use_editor;
@@ -461,12 +461,13 @@ fn use_playback(initial: &InitialState, root: &NodeRef) {
 }
 
 fn render_dialog(page: &PageHandle, standalone: bool) -> Html {
+    let guard = |dialog: Html| html! { <ExportGuard>{ dialog }</ExportGuard> };
     match page.dialog.clone() {
         Some(Dialog::Help) => help::view(page),
-        Some(Dialog::Share) => html! { <ShareDialog {standalone} /> },
-        Some(Dialog::Embed | Dialog::CopyEmbed) => html! { <EmbedDialog {standalone} /> },
-        Some(Dialog::Export) => share::export_dialog(page),
-        Some(Dialog::SaveWebPage) => html! { <share::SaveWebPage /> },
+        Some(Dialog::Share) => guard(html! { <ShareDialog {standalone} /> }),
+        Some(Dialog::Embed | Dialog::CopyEmbed) => guard(html! { <EmbedDialog {standalone} /> }),
+        Some(Dialog::Export) => guard(share::export_dialog(page)),
+        Some(Dialog::SaveWebPage) => guard(html! { <share::SaveWebPage /> }),
         Some(Dialog::Reference(branch)) => html! { <ReferenceDialog {branch} /> },
         None => Html::default(),
     }

@@ -1,65 +1,88 @@
-//! Checks the `expect` lines of the scenario being edited, in the background.
+//! Looks for mistakes in the scenario being edited, in the background.
 
 use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
-use monscope_core::editor::expectations::ExpectationCheck;
+use monscope_core::editor::Draft;
+use monscope_core::editor::problems::EditorProblem;
+use monscope_core::lint::{Linter, Severity};
 use monscope_core::player::ExpectationStatus;
-use monscope_core::text::LocalizedText;
 use yew::prelude::*;
 
 use crate::page::browser::now_ms;
 use crate::page::state::PageHandle;
 
-/// How long each render may spend checking expectations.
+/// How long each render may spend simulating.
 const TIME_SLICE_MS: f64 = 15.0;
 /// The number of simulation steps to run between deadline checks.
 const STEPS_PER_BATCH: usize = 100;
+/// The most errors, and the most warnings, that are listed. Preparing each takes a pass over the text.
+const MAX_LISTED: usize = 50;
 
-/// The results so far of checking the draft's `expect` lines.
-#[derive(Default)]
+/// The results so far of checking the draft's valid lines.
+#[derive(Clone, Default)]
 pub(super) struct CheckResults {
     /// The zero-based line index and the result of each `expect` line.
     pub results: Vec<(usize, ExpectationStatus)>,
-    pub warnings: Vec<LocalizedText>,
+    pub errors: Vec<EditorProblem>,
+    /// The number of errors, including those that are not listed.
+    pub error_count: usize,
+    pub warnings: Vec<EditorProblem>,
     pub is_running: bool,
 }
 
-/// A check that is spread over several renders.
-struct BackgroundCheck {
-    check: ExpectationCheck,
-    is_running: bool,
-}
+impl CheckResults {
+    fn new(linter: &Linter, draft: &Draft, is_running: bool) -> Self {
+        let (warnings, errors): (Vec<_>, Vec<_>) =
+            linter.mistakes().into_iter().partition(|mistake| mistake.severity == Severity::Warning);
+        let results = linter.expectation_results().into_iter();
 
-impl BackgroundCheck {
-    /// Continues the check for one time slice, and returns its results so far.
-    fn run_time_slice(&mut self, page: &PageHandle) -> CheckResults {
-        let deadline_ms = now_ms() + TIME_SLICE_MS;
-        while self.is_running && now_ms() < deadline_ms {
-            let is_over = self.check.advance(STEPS_PER_BATCH);
-            self.is_running = !is_over;
-        }
-
-        CheckResults {
-            results: page.with_draft(|draft| self.check.results(draft)).unwrap_or_default(),
-            warnings: self.check.warnings().collect(),
-            is_running: self.is_running,
+        Self {
+            results: results.map(|(line, status)| (line.saturating_sub(1) as usize, status)).collect(),
+            errors: errors.iter().take(MAX_LISTED).map(|mistake| draft.problem(mistake)).collect(),
+            error_count: errors.len(),
+            warnings: warnings.iter().take(MAX_LISTED).map(|mistake| draft.problem(mistake)).collect(),
+            is_running,
         }
     }
 }
 
-/// Returns the results of the draft's expectations so far. Each render runs the check for one time slice, and schedules
-/// another render until the check finishes.
+/// A check that is spread over several renders.
+#[derive(Default)]
+struct BackgroundCheck {
+    /// `None` once the check is over.
+    linter: Option<Linter>,
+    results: CheckResults,
+}
+
+impl BackgroundCheck {
+    fn run_time_slice(&mut self, draft: &Draft) {
+        let Some(linter) = &mut self.linter else { return };
+
+        let deadline_ms = now_ms() + TIME_SLICE_MS;
+        let mut is_complete = false;
+        while !is_complete && now_ms() < deadline_ms {
+            is_complete = linter.advance(STEPS_PER_BATCH);
+        }
+
+        self.results = CheckResults::new(linter, draft, !is_complete);
+        if is_complete {
+            self.linter = None;
+        }
+    }
+}
+
+/// Returns the results for the draft so far. Each render runs the check for one time slice, and schedules another
+/// render until the check finishes.
 #[hook]
 pub(super) fn use_checks(page: &PageHandle) -> CheckResults {
-    let check_state = use_memo((page.run.revision().loads, page.is_editing()), |_| {
-        let check = page.with_draft(|draft| BackgroundCheck { check: ExpectationCheck::new(draft), is_running: true });
-        RefCell::new(check)
+    let text = page.with_draft(|draft| draft.text().to_owned());
+    let check = use_memo(text, |_| {
+        let linter = page.with_draft(Draft::linter).flatten();
+        RefCell::new(BackgroundCheck { linter, ..BackgroundCheck::default() })
     });
-    let checks = match check_state.borrow_mut().as_mut() {
-        Some(check) => check.run_time_slice(page),
-        None => CheckResults::default(),
-    };
+    page.with_draft(|draft| check.borrow_mut().run_time_slice(draft));
+    let checks = check.borrow().results.clone();
 
     let rerender_handle = use_force_update();
     let is_running = checks.is_running;

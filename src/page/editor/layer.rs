@@ -50,7 +50,7 @@ pub(super) fn build_lines(
         let parsed_line = parsed_lines.next();
         let mut line = LineProps { text: line_text.to_owned().into(), ..LineProps::default() };
         if parsed_line == Some(line_text) {
-            line.error_range = error_range_in_line(draft, index, line_start);
+            line.error_range = error_range_in_line(draft, checks, index, line_start);
             line.mark = line_mark(draft, checks, index).map(|(class, label)| (class, lang.text(label)));
             line.is_current = current_line == Some(index);
         }
@@ -64,8 +64,8 @@ pub(super) fn build_lines(
 }
 
 /// Returns the range of a line's first problem, relative to `line_start`.
-fn error_range_in_line(draft: &Draft, line_index: usize, line_start: usize) -> Range<usize> {
-    match draft.analysis().problems.iter().find(|problem| problem.line == Some(line_index)) {
+fn error_range_in_line(draft: &Draft, checks: &CheckResults, line_index: usize, line_start: usize) -> Range<usize> {
+    match draft.analysis().problems.iter().chain(&checks.errors).find(|problem| problem.line == Some(line_index)) {
         Some(problem) => problem.range.start - line_start..problem.range.end - line_start,
         None => 0..0,
     }

@@ -14,9 +14,6 @@ use super::layer::reveal_line;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
 
-/// The maximum number of failed expectations shown. The same limit applies separately to warnings.
-const MAX_MESSAGES: usize = 50;
-
 pub(super) fn view(
     page: &PageHandle,
     field: &Rc<EditorField>,
@@ -41,42 +38,18 @@ pub(super) fn view(
     page.with_draft(render_messages).unwrap_or_default()
 }
 
-/// Renders the errors, then the failed expectations, and then the warnings.
+/// Renders the invalid lines, then the other errors, and then the warnings.
 fn message_items(page: &PageHandle, field: &Rc<EditorField>, draft: &Draft, checks: &CheckResults) -> Vec<Html> {
-    let analysis = draft.analysis();
-    let problems = analysis.problems.iter().cloned().chain(unmet_expectations(draft, checks));
-    let problem_items = problems.map(|problem| render_problem(page, field, problem, None));
-    let line_warnings = analysis.line_warnings.iter().cloned();
-    let line_warning_items = line_warnings.map(|warning| render_problem(page, field, warning, Some("warning")));
+    let errors = draft.analysis().problems.iter().chain(&checks.errors);
+    let mut items: Vec<Html> = errors.map(|error| render_problem(page, field, error.clone(), None)).collect();
 
-    let privacy_warning = if page.storage.is_standalone() { page.editor.privacy_warning() } else { None };
-    let privacy_warning = privacy_warning.map(LocalizedText::from);
-    let warnings = privacy_warning.iter().chain(&checks.warnings).chain(&analysis.warnings);
-    let warning_items = warnings.take(MAX_MESSAGES).map(|warning| render_warning(warning, page.lang));
-
-    problem_items.chain(line_warning_items).chain(warning_items).collect()
-}
-
-fn render_warning(warning: &LocalizedText, lang: Lang) -> Html {
-    html! { <li class="warning"><span>{ with_code(&warning.text(lang)) }</span></li> }
-}
-
-fn unmet_expectations(draft: &Draft, checks: &CheckResults) -> Vec<EditorProblem> {
-    let to_problem = |&(line_index, result): &(usize, ExpectationStatus)| {
-        let message = match result {
-            ExpectationStatus::Failed => Phrase::EditorExpectationFails,
-            ExpectationStatus::Pending if !checks.is_running => Phrase::EditorUnchecked,
-            _ => return None,
-        };
-        let line_start = draft.text().split_inclusive('\n').take(line_index).map(str::len).sum();
-        Some(EditorProblem {
-            line: Some(line_index),
-            range: line_start..line_start,
-            message: message.into(),
-            fix: None,
-        })
-    };
-    checks.results.iter().filter_map(to_problem).take(MAX_MESSAGES).collect()
+    if page.storage.is_standalone()
+        && let Some(warning) = page.editor.privacy_warning()
+    {
+        items.push(html! { <li class="warning"><span>{ page.lang.text(warning) }</span></li> });
+    }
+    items.extend(checks.warnings.iter().map(|warning| render_problem(page, field, warning.clone(), Some("warning"))));
+    items
 }
 
 fn render_problem(
@@ -123,22 +96,24 @@ fn summary_text(draft: &Draft, checks: &CheckResults, lang: Lang) -> String {
         return lang.owned(Phrase::EditorCannotRun);
     }
 
-    let mut sentences = vec![match analysis.problems.len() {
-        0 => Phrase::EditorNoErrors.into(),
-        1 => Phrase::EditorOneError.into(),
-        count => Phrase::EditorErrors.with("count", count as u64),
-    }];
+    let mut sentences: Vec<LocalizedText> = Vec::new();
+    match analysis.problems.len() + checks.error_count {
+        0 if checks.is_running => {}
+        0 => sentences.push(Phrase::EditorNoErrors.into()),
+        1 => sentences.push(Phrase::EditorOneError.into()),
+        count => sentences.push(Phrase::EditorErrors.with("count", count as u64)),
+    }
     sentences.extend(draft.omission());
     sentences.extend(expectations_summary(checks));
     sentences.iter().map(|sentence| sentence.text(lang)).collect::<Vec<_>>().join(" ")
 }
 
 fn expectations_summary(checks: &CheckResults) -> Option<LocalizedText> {
-    if checks.results.is_empty() {
-        return None;
-    }
     if checks.is_running {
         return Some(Phrase::EditorChecking.into());
+    }
+    if checks.results.is_empty() {
+        return None;
     }
 
     let met_count = checks.results.iter().filter(|(_, result)| *result == ExpectationStatus::Passed).count();

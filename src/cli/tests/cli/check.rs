@@ -63,8 +63,8 @@ fn the_exit_status_distinguishes_false_claims_from_invalid_links() {
         1,
         &[error_prefix, "1 false claim"],
     );
-    project.write_page(page("data-od='kill a'")).check("site", 0, &["did you mean `data-do`?"]);
-    project.write_page(page("data-do='kill a' data-do='kill b'")).check("site", 0, &["an attribute is repeated"]);
+    project.write_page(page("data-od='kill a'")).check("site", 2, &["did you mean `data-do`?"]);
+    project.write_page(page("data-do='kill a' data-do='kill b'")).check("site", 2, &["an attribute is repeated"]);
     project.write_page(page("data-do='kill z'")).check("site", 2, &[error_prefix, "`z` is not a monitor"]);
 
     let page: Value = serde_json::from_str(&project.check("site --format json", 2, &[]).stdout).expect("one line");
@@ -80,7 +80,7 @@ fn mon_scope_and_mon_figure_elements_are_validated() {
         ("<MON-SCOPE speed=fast></MON-SCOPE>", 2, "mon-scope 1: speed: "),
         ("<mon-scope>monitors 3\nat 1s kil a\nat 2s kill z</mon-scope>", 2, "2 errors"),
         ("<pre class=monscope><code>monitors 3\nexpect at 9s leader b</code></pre>", 1, "line 2 of the scenario"),
-        ("<mon-figure>monitors a b c edition modern</mon-figure>", 0, "<pre>"),
+        ("<mon-figure>monitors a b c edition modern</mon-figure>", 2, "<pre>"),
         ("<mon-figure page=mailto:x>monitors 3</mon-figure>", 2, "page: expected an HTTP"),
         ("<p><mon-figure><pre>monitors 3</pre></mon-figure></p>", 2, "wrap the element in a <div>"),
     ] {
@@ -202,16 +202,16 @@ fn a_src_file_with_invalid_bytes_is_a_finding() {
 }
 
 #[test]
-fn ignored_content_and_suspect_actions_are_warnings_without_findings() {
+fn ignored_content_and_suspect_actions_are_reported() {
     let link = |attributes: &str| format!("{FIGURE}<a href=#f {attributes}>Go</a>");
     let modern = |lines: &str, links: &[&str]| {
         let links: Vec<_> = links.iter().map(|attributes| format!("<a href=#f {attributes}>Go</a>")).collect();
         format!("<mon-figure id=f steps>edition modern\nmonitors 3\n{lines}</mon-figure>{}", links.concat())
     };
-    let (classic, set_strategy) = (Some("under the `classic` strategy"), "data-do='set_strategy disallow'");
+    let (classic, set_strategy) = (Some("`classic` strategy"), "data-do='set_strategy disallow'");
     let project = Project::new();
     project.write("site/three.txt", "monitors 3");
-    for (html, warning) in [
+    for (html, message) in [
         ("<mon-figure scenario=leader-dies>at 5s kill b</mon-figure>".into(), Some("`scenario` sets")),
         ("<mon-scope src=../three.txt><p>The article".into(), Some("`src` sets")),
         ("<mon-scope src=../three.txt scenario=leader-dies></mon-scope>".into(), Some("`scenario` is ignored")),
@@ -236,11 +236,15 @@ fn ignored_content_and_suspect_actions_are_warnings_without_findings() {
         (modern("disallowed a", &[set_strategy]), None),
         (modern("strategy disallow", &["data-do='disallow a'"]), None),
     ] {
-        let output = project.write_page(&html).check("site --format json", 0, warning.as_slice());
+        // The other figures do something other than their authors wrote.
+        let is_error =
+            message.is_some_and(|text| !["`src` sets", "skipped", "did you mean `data-mon`?"].contains(&text));
+        let output = project.write_page(&html).check("site --format json", 2 * i32::from(is_error), message.as_slice());
         let page: Value = serde_json::from_str(&output.stdout).expect("one line");
         let count =
             |field: &str| [&page, &page["figures"][0]].iter().filter_map(|it| it[field].as_array()).flatten().count();
-        assert_eq!((count("findings"), count("warnings")), (0, warning.iter().count()), "{html}\n{page}");
+        assert_eq!(count("findings"), usize::from(is_error), "{html}\n{page}");
+        assert_eq!(count("findings") + count("warnings"), message.iter().count(), "{html}\n{page}");
     }
 }
 

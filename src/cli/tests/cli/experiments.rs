@@ -68,7 +68,7 @@ fn run_warns_about_a_compared_setting_without_effect() {
     for format in ["text", "json"] {
         let output =
             run_with_stdin(&format!("run - --format {format}"), "monitors 3\ncompare option paxos_min_wait 1s");
-        assert_eq!(output.stderr, "warning: paxos_min_wait has no effect on the simulation.\n");
+        assert_eq!(output.stderr, "warning: paxos_min_wait has no effect on the simulation; remove it.\n");
     }
 }
 

@@ -230,7 +230,7 @@ fn check_reports_each_figure_with_its_links_and_findings() {
     );
 
     for (attributes, expected_status, kind, path) in [
-        ("data-do='resume a'", 0, "probable_mistake", "data-do"),
+        ("data-do='resume a'", 2, "invalid", "data-do"),
         ("data-do='kill a' data-expect='leader c'", 1, "false_claim", "data-expect"),
         ("data-do='kill z'", 2, "invalid", "data-do"),
     ] {

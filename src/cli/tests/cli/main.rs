@@ -13,6 +13,7 @@ mod figures;
 mod json;
 #[cfg(target_os = "linux")]
 mod lab;
+mod mistakes;
 mod page;
 mod picture;
 mod primer;
@@ -20,7 +21,6 @@ mod server;
 mod slides;
 mod snapshots;
 mod upgrade;
-mod warnings;
 
 use std::fs::{self, File};
 use std::process::{self, Command, Stdio};

@@ -175,8 +175,8 @@ fn check_reports_only_the_mistakes_with_wildcards() {
     }
 
     let cases: [(&str, &[Attributes<'_>], FindingKind, &str); 4] = [
-        ("restart *; kill *", &[], FindingKind::Warning, "never applies `kill *`, because `restart *`"),
-        ("disallow *", &[], FindingKind::Warning, "no effect under the `classic` strategy"),
+        ("restart *; kill *", &[], FindingKind::Invalid, "never applies `kill *`, because `restart *`"),
+        ("disallow *", &[], FindingKind::Invalid, "no effect under the `classic` strategy"),
         ("", &[&[("data-do", "boot *")]], FindingKind::Invalid, "data-do: `*` works only in the figure's `actions`"),
         // A click may cause the phase.
         ("kill *", &[&[("data-play", "vote")]], FindingKind::ProbableMistake, "this run has no"),

@@ -139,7 +139,7 @@ fn paper_shows_the_first_result_that_is_not_a_healthy_cluster() {
 }
 
 #[test]
-fn the_checker_warns_about_a_function_or_note_that_no_step_shows() {
+fn the_checker_reports_a_function_or_note_that_no_step_shows() {
     let code = |mon, function| [STEPS, &[("view", "code"), ("mon", mon), ("function", function)]].concat();
     for (note, attributes, expected) in [
         ("", code("c", "defer"), None),
@@ -154,7 +154,8 @@ fn the_checker_warns_about_a_function_or_note_that_no_step_shows() {
         let findings = check(&format!("monitors 3\n{note}"), &attributes, &[KILL_A]).findings;
         assert_eq!(findings.len(), usize::from(expected.is_some()), "{attributes:?}: {findings:?}");
         for (finding, text) in findings.iter().zip(expected) {
-            assert!(finding.kind == FindingKind::Warning && finding.error.text(Lang::En).contains(text), "{finding:?}");
+            let kind = if note.is_empty() { FindingKind::Warning } else { FindingKind::Invalid };
+            assert!(finding.kind == kind && finding.error.text(Lang::En).contains(text), "{finding:?}");
         }
     }
 }

@@ -2,29 +2,35 @@
 
 use std::collections::BTreeSet;
 
+use super::AuthorMistake;
+use super::positions::{item_position, list_items};
 use crate::mon::{MonId, Time};
-use crate::scenario::{By, Change, Scenario};
+use crate::scenario::syntax::{Position, Value};
+use crate::scenario::{By, Change, Every, Scenario, Scripted};
 use crate::sim::{Action, HealLink, Starts};
 use crate::text::{LocalizedText, Phrase};
 
-const MAX_WARNINGS: usize = 20;
+const MAX_MISTAKES: usize = 20;
 
-pub(super) fn check(scenario: &Scenario) -> Vec<LocalizedText> {
+pub(super) fn check(scenario: &Scenario, tree: &Value, controls: &[Action]) -> Vec<AuthorMistake> {
     let timeline = scenario.timeline();
     let end = first_divergence(scenario);
     let mut state = ScriptState::new(scenario);
     // Each action, with the reason if it has no effect.
     let mut results = Vec::new();
     for entry in timeline.iter().take_while(|entry| end.is_none_or(|end| entry.at < end)) {
-        let reason = state.apply(&entry.action);
+        let mut reason = state.apply(&entry.action);
+        if reason.is_some() && controls.iter().any(|control| state.has_effect_after(control, &entry.action)) {
+            reason = None;
+        }
         results.push((entry, reason));
     }
 
     let mut checked_actions = Vec::new();
-    let mut warnings = Vec::new();
+    let mut mistakes = Vec::new();
     for (entry, reason) in &results {
         let Some(reason) = reason else { continue };
-        if entry.by != By::Author || checked_actions.len() >= MAX_WARNINGS || checked_actions.contains(&&entry.action) {
+        if checked_actions.len() >= MAX_MISTAKES || checked_actions.contains(&&entry.action) {
             continue;
         }
         checked_actions.push(&entry.action);
@@ -34,17 +40,41 @@ pub(super) fn check(scenario: &Scenario) -> Vec<LocalizedText> {
         let is_ever_useful = results.iter().any(|(other, reason)| other.action == entry.action && reason.is_none());
         if has_own_line || !is_ever_useful {
             let line = scenario.action_line_with_names(entry.at, &entry.action);
-            warnings.push(Phrase::MistakeNoEffect.with("action", line).with("reason", reason.clone()));
+            let message = Phrase::MistakeNoEffect.with("action", line).with("reason", reason.clone());
+            mistakes.push(AuthorMistake::error(position_of(entry, scenario, tree), message));
         }
     }
-    warnings
+    mistakes
 }
 
-/// Returns the time from which an answer or the second run of a comparison can give an action its effect.
+fn position_of(entry: &Scripted, scenario: &Scenario, tree: &Value) -> Position {
+    // Of two identical lines, the second has no effect.
+    if let Some(index) = scenario.script.iter().rposition(|other| other == entry) {
+        return item_position(tree, "script", index);
+    }
+
+    let repeats_action =
+        |every: &Every| every.action == entry.action || every.then.iter().any(|then| then.action == entry.action);
+    let mut lines = scenario.every.iter().zip(list_items(tree, "every"));
+    lines.find(|(every, _)| repeats_action(every)).map_or(Position::NOWHERE, |(_, item)| item.at)
+}
+
+/// Returns the time from which a reader, an answer or the second run of a comparison can give an action its effect.
 fn first_divergence(scenario: &Scenario) -> Option<Time> {
-    let question_times = scenario.questions.iter().map(|question| question.at);
+    let user_actions = scenario.script.iter().filter(|entry| entry.by == By::User);
+    let answers = scenario.questions.iter().flat_map(|question| &question.answers);
+    let answer_actions = answers.flat_map(|answer| &answer.script);
+    let action_times = user_actions.chain(answer_actions).map(|entry| entry.at);
     let compared_times = scenario.compare.iter().filter_map(Change::action).map(|(at, _)| at);
-    question_times.chain(compared_times).min()
+    action_times.chain(compared_times).chain(first_task_only_time(scenario)).min()
+}
+
+/// Returns the time from which the script plays only during a task, where it may be meant to undo a student's action.
+fn first_task_only_time(scenario: &Scenario) -> Option<Time> {
+    let first_task = scenario.questions.iter().find(|question| question.is_task())?;
+    let choice_times = scenario.questions.iter().filter(|question| !question.is_task()).map(|question| question.at);
+    let step_times = scenario.notes.iter().map(|note| note.at).chain(choice_times);
+    Some(step_times.fold(first_task.at, Time::max).just_after())
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -57,6 +87,7 @@ enum Process {
 }
 
 /// What the actions so far have done to the processes and the links.
+#[derive(Clone)]
 struct ScriptState<'a> {
     scenario: &'a Scenario,
     processes: Vec<Process>,
@@ -117,6 +148,12 @@ impl<'a> ScriptState<'a> {
             }
             _ => self.change_links(action),
         }
+    }
+
+    fn has_effect_after(&self, earlier_action: &Action, action: &Action) -> bool {
+        let mut state = self.clone();
+        state.apply(earlier_action);
+        state.apply(action).is_none()
     }
 
     /// Returns the monitors that a `boot` without a list starts.

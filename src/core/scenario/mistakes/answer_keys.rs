@@ -1,6 +1,9 @@
 //! Answers that would give a wrong score.
 
-use super::LineMistake;
+use std::collections::BTreeSet;
+
+use super::positions::list_items;
+use super::{AuthorMistake, Severity};
 use crate::scenario::Scenario;
 use crate::scenario::format::find_field;
 use crate::scenario::format::text::format_answer_list;
@@ -17,13 +20,20 @@ const MONITOR_QUESTIONS: [&str; 6] = ["who ", "which ", "谁", "哪", "第几", 
 type MarkedAnswer = (String, bool);
 
 /// Returns at most one mistake for each question of `scenario`, which was read from `tree`.
-pub(super) fn check_answer_keys(scenario: &Scenario, tree: &Value) -> Vec<LineMistake> {
-    let questions = find_field(tree.fields(), "ask").map_or(&[][..], Value::items);
+pub(super) fn check_answer_keys(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake> {
     let rank_count = scenario.by_rank().len();
-    questions.iter().filter_map(|question| check_question(question, rank_count)).collect()
+    let check = |question| check_question(question, rank_count).or_else(|| check_duplicates(question));
+    list_items(tree, "ask").iter().filter_map(check).collect()
 }
 
-fn check_question(question: &Value, rank_count: usize) -> Option<LineMistake> {
+/// Reports an answer that the student cannot tell from an earlier one.
+fn check_duplicates(question: &Value) -> Option<AuthorMistake> {
+    let mut seen = BTreeSet::new();
+    let duplicate = list_items(question, "answers").iter().find(|answer| !seen.insert(text_of(answer, "text")))?;
+    Some(AuthorMistake::error(duplicate.at, Phrase::MistakeDuplicateAnswer))
+}
+
+fn check_question(question: &Value, rank_count: usize) -> Option<AuthorMistake> {
     let list = find_field(question.fields(), "answers")?;
     let answers: Vec<MarkedAnswer> = list.items().iter().map(read_answer).collect();
     let has_misplaced_asterisk = list.items().iter().any(has_doubtful_mark);
@@ -43,13 +53,10 @@ fn check_question(question: &Value, rank_count: usize) -> Option<LineMistake> {
 
     let correction = format_answer_list(&corrected_answers);
     let texts = answers.into_iter().zip(corrected_answers).map(|((old, _), (new, _))| (old, new));
-    Some(LineMistake {
-        at: list.at,
-        message: phrase.with("answers", &correction),
-        is_error,
-        correction,
-        renamed_answers: texts.filter(|(old, new)| old != new).collect(),
-    })
+    let renamed_answers = texts.filter(|(old, new)| old != new).collect();
+    let severity = if is_error { Severity::Error } else { Severity::Warning };
+    let mistake = AuthorMistake::new(severity, list.at, phrase.with("answers", &correction));
+    Some(mistake.with_correction(correction, renamed_answers))
 }
 
 fn read_answer(answer: &Value) -> MarkedAnswer {

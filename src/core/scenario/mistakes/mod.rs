@@ -1,4 +1,4 @@
-//! Warnings for the author of a valid scenario. Unlike its remarks, they are not shown to the people who watch it.
+//! The mistakes that the text of a valid scenario shows. `lint` adds those that only a simulation shows.
 
 mod actions;
 mod answer_keys;
@@ -7,62 +7,102 @@ mod joined_lines;
 mod names;
 mod negations;
 mod numbers;
+pub(crate) mod positions;
+mod setup;
 
-use super::syntax::{Position, Value};
+use super::syntax::{DocError, Position, Value};
 use super::{Condition, Origin, Scenario};
+use crate::sim::Action;
 use crate::text::{LocalizedText, Phrase};
 pub use claims::{has_expectation, looks_like_claim};
 pub use joined_lines::has_joined_lines;
 pub(crate) use names::check_references;
 pub(crate) use numbers::ambiguous_numbers;
+pub(crate) use setup::{check_disallow, leaves_classic};
 
-/// A mistake in a valid line. Even if it is an error, the page opens the scenario, because it may have been shared.
-pub(crate) struct LineMistake {
-    /// The start of the mistake, which extends to the end of the statement.
-    pub(crate) at: Position,
-    pub(crate) message: LocalizedText,
-    pub(crate) is_error: bool,
-    /// The text that should replace the mistake.
-    pub(crate) correction: String,
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Severity {
+    /// The scenario does something other than its author wrote.
+    Error,
+    /// An `expect` line does not hold.
+    FalseClaim,
+    /// The run is too long to check an `expect` line.
+    Unchecked,
+    /// The scenario does what its author wrote, which may not be what they meant.
+    Warning,
+}
+
+/// A mistake in a scenario. Whatever its severity, the page opens the scenario, because it may have been shared.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AuthorMistake {
+    pub severity: Severity,
+    pub at: Position,
+    pub message: LocalizedText,
+    pub(crate) correction: Option<Correction>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Correction {
+    /// Replaces the statement from the mistake's position to its end.
+    pub(crate) text: String,
     /// The old and new text of each answer that the correction changes.
     pub(crate) renamed_answers: Vec<(String, String)>,
 }
 
-/// Returns at most one mistake for each line of `scenario`, which was read from `tree`, in the order of the lines.
-pub(crate) fn line_mistakes(scenario: &Scenario, tree: &Value) -> Vec<LineMistake> {
-    let mut mistakes = answer_keys::check_answer_keys(scenario, tree);
+impl AuthorMistake {
+    pub(crate) fn new(severity: Severity, at: Position, message: impl Into<LocalizedText>) -> Self {
+        Self { severity, at, message: message.into(), correction: None }
+    }
+
+    pub(crate) fn error(at: Position, message: impl Into<LocalizedText>) -> Self {
+        Self::new(Severity::Error, at, message)
+    }
+
+    pub fn warning(at: Position, message: impl Into<LocalizedText>) -> Self {
+        Self::new(Severity::Warning, at, message)
+    }
+
+    pub(crate) fn with_correction(self, text: String, renamed_answers: Vec<(String, String)>) -> Self {
+        Self { correction: Some(Correction { text, renamed_answers }), ..self }
+    }
+
+    pub fn to_error(&self) -> DocError {
+        DocError::new(self.at, self.message.clone())
+    }
+}
+
+/// Finds the mistakes of `scenario`, which was read from `tree`. `controls` are the actions that a figure offers to its
+/// reader, which can give a line its effect.
+pub(crate) fn find_mistakes(scenario: &Scenario, tree: &Value, controls: &[Action]) -> Vec<AuthorMistake> {
+    let mut mistakes = setup::check(scenario, tree, controls);
+    if scenario.origin == Origin::Written {
+        mistakes.extend(names::check_members(scenario, tree));
+    }
+    mistakes.extend(check_references(scenario, tree));
+    mistakes.extend(actions::check(scenario, tree, controls));
+    mistakes.extend(check_branches(scenario, tree));
+    mistakes.extend(ambiguous_numbers(tree));
+    mistakes.extend(answer_keys::check_answer_keys(scenario, tree));
     mistakes.extend(negations::check_negations(tree));
-    mistakes.sort_by_cached_key(|mistake| u64::from(mistake.at.line));
     mistakes
 }
 
-/// Returns the warnings about `scenario`, which was read from `tree`, except those of [`line_mistakes`].
-pub(crate) fn all_warnings(scenario: &Scenario, tree: &Value) -> Vec<LocalizedText> {
-    let mut warnings = probable_mistakes(scenario, tree);
-    warnings.extend(ambiguous_numbers(tree).into_iter().map(|(_, warning)| warning));
-    warnings
-}
-
-/// Returns the warnings that count as a figure's findings. Add none: they fail Sphinx builds that use `-W`.
-pub(crate) fn probable_mistakes(scenario: &Scenario, tree: &Value) -> Vec<LocalizedText> {
-    let mut warnings = Vec::new();
-    if scenario.origin == Origin::Written {
-        warnings.extend(names::check_members(scenario, tree));
+fn check_branches(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake> {
+    let mut mistakes = Vec::new();
+    for (expect, item) in scenario.expects.iter().zip(positions::items_by_time(tree, "expect")) {
+        mistakes.extend(check_conditions(&expect.conditions, item.at, scenario));
     }
-    warnings.extend(check_references(scenario, tree));
-    warnings.extend(actions::check(scenario));
-    warnings.extend(check_branches(scenario));
-    warnings.dedup();
-    warnings
+    mistakes
 }
 
-fn check_branches(scenario: &Scenario) -> impl Iterator<Item = LocalizedText> {
-    scenario.expects.iter().flat_map(|expect| &expect.conditions).filter_map(|condition| {
+/// Reports the first condition that names a branch of the other edition.
+pub(crate) fn check_conditions(conditions: &[Condition], at: Position, scenario: &Scenario) -> Option<AuthorMistake> {
+    conditions.iter().find_map(|condition| {
         let Condition::BranchTaken(branch, _) = condition else { return None };
         let edition = branch.only_edition()?;
         if edition == scenario.edition {
             return None;
         }
-        Some(Phrase::MistakeBranch.with("id", branch.id()).with("edition", edition.name()))
+        Some(AuthorMistake::error(at, Phrase::MistakeBranch.with("id", branch.id()).with("edition", edition.name())))
     })
 }

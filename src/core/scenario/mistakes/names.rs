@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::scenario::Scenario;
+use super::AuthorMistake;
+use crate::scenario::format::find_field;
 use crate::scenario::format::keywords::{all_keywords, strip_mon_prefix};
 use crate::scenario::syntax::{Data, Value};
+use crate::scenario::{By, Scenario};
 use crate::text::{LocalizedText, Phrase};
 
 const NUMBER_WORDS: &str = "one two three four five six seven eight nine ten eleven twelve";
@@ -28,19 +30,21 @@ fn is_connective(word: &str) -> bool {
 }
 
 /// Checks the `monitors` line.
-pub(super) fn check_members(scenario: &Scenario, tree: &Value) -> Option<LocalizedText> {
-    let value = &tree.fields().iter().find(|field| field.name == "monitors")?.value;
+pub(super) fn check_members(scenario: &Scenario, tree: &Value) -> Option<AuthorMistake> {
+    let value = find_field(tree.fields(), "monitors")?;
     let words: Vec<&str> = value.items().iter().filter_map(text_of).collect();
     let is_single_word = words.len() == 1;
     let is_suspect =
         |word: &str| is_connective(word) || word.contains("..") || (is_single_word && means_several_monitors(word));
     if let Some(word) = words.into_iter().find(|word| is_suspect(word)) {
-        return Some(Phrase::MistakeName.with("word", word).with("count", scenario.monmap_size() as u64));
+        let message = Phrase::MistakeName.with("word", word).with("count", scenario.monmap_size() as u64);
+        let item = value.items().iter().find(|item| text_of(item) == Some(word))?;
+        return Some(AuthorMistake::error(item.at, message));
     }
 
     let last = value.items().last().unwrap_or(value);
     let has_lost_period = last.source_text().ends_with('.') && text_of(last) != Some(last.source_text());
-    has_lost_period.then(|| Phrase::MistakePeriod.with("word", last.source_text()))
+    has_lost_period.then(|| AuthorMistake::warning(last.at, Phrase::MistakePeriod.with("word", last.source_text())))
 }
 
 /// Whether a word is a count, a range, or names without spaces between them, such as `abc`.
@@ -72,26 +76,31 @@ fn is_range(word: &str) -> bool {
 }
 
 /// Checks the monitors that the other lines refer to.
-pub(crate) fn check_references(scenario: &Scenario, tree: &Value) -> Vec<LocalizedText> {
+pub(crate) fn check_references(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake> {
     let mut references = Vec::new();
     collect_references(tree, false, &mut references);
 
     let mut seen = BTreeSet::new();
-    let mut warnings = Vec::new();
+    let mut mistakes = Vec::new();
     for value in references {
-        let warning = match &value.data {
-            Data::Number(rank) if seen.insert(rank.to_string()) => {
+        let message = match &value.data {
+            // A saved run refers to every monitor by its rank.
+            Data::Number(rank) if scenario.engine.is_none() && seen.insert(rank.to_string()) => {
                 rank.as_whole().and_then(|rank| check_rank(scenario, rank))
             }
             Data::Text(word) if seen.insert(word.clone()) => check_new_name(scenario, word),
             _ => None,
         };
-        warnings.extend(warning);
+        mistakes.extend(message.map(|message| AuthorMistake::error(value.at, message)));
     }
-    warnings
+    mistakes
 }
 
 fn collect_references<'a>(value: &'a Value, is_reference: bool, references: &mut Vec<&'a Value>) {
+    if find_field(value.fields(), "by").and_then(text_of) == Some(By::User.name()) {
+        return;
+    }
+
     if is_reference {
         references.push(value);
     }

@@ -1,16 +1,16 @@
 //! Finds `never A; B`. It reads as two claims, as in `data-expect`, but rules out only their combination.
 
-use super::LineMistake;
+use super::AuthorMistake;
+use super::positions::list_items;
 use crate::scenario::format::find_field;
 use crate::scenario::syntax::Value;
 use crate::text::Phrase;
 
-pub(super) fn check_negations(tree: &Value) -> Vec<LineMistake> {
-    let expectations = find_field(tree.fields(), "expect").map_or(&[][..], Value::items);
-    expectations.iter().filter_map(check_expectation).collect()
+pub(super) fn check_negations(tree: &Value) -> Vec<AuthorMistake> {
+    list_items(tree, "expect").iter().filter_map(check_expectation).collect()
 }
 
-fn check_expectation(expectation: &Value) -> Option<LineMistake> {
+fn check_expectation(expectation: &Value) -> Option<AuthorMistake> {
     let never = find_field(expectation.fields(), "never")?;
     let claims: Vec<&str> = never.source_text().lines().collect();
     let [_, second_claim, ..] = claims[..] else { return None };
@@ -23,11 +23,6 @@ fn check_expectation(expectation: &Value) -> Option<LineMistake> {
     let message = Phrase::MistakeNeverSemicolon
         .with("line", format!("{line_start}{second_claim}"))
         .with("conditions", claims.join(" "));
-    Some(LineMistake {
-        at: never.at,
-        message,
-        is_error: true,
-        correction: format!("never {}", claims.join(&format!("\n{line_start}"))),
-        renamed_answers: Vec::new(),
-    })
+    let correction = format!("never {}", claims.join(&format!("\n{line_start}")));
+    Some(AuthorMistake::error(never.at, message).with_correction(correction, Vec::new()))
 }

@@ -1,12 +1,13 @@
 //! Numbers that were probably meant otherwise.
 
-use crate::scenario::syntax::{Data, Position, Value, has_ambiguous_comma, parse_time};
-use crate::text::{LocalizedText, Phrase};
+use super::AuthorMistake;
+use crate::scenario::syntax::{Data, Value, has_ambiguous_comma, parse_time};
+use crate::text::Phrase;
 
 /// Returns a warning for each number in `value` whose period may be a thousands separator.
-pub(crate) fn ambiguous_numbers(value: &Value) -> Vec<(Position, LocalizedText)> {
+pub(crate) fn ambiguous_numbers(value: &Value) -> Vec<AuthorMistake> {
     if matches!(value.data, Data::Number(_)) && may_separate_thousands(value.source_text()) {
-        return vec![(value.at, Phrase::MistakeDecimalPoint.with("word", value.source_text()))];
+        return vec![AuthorMistake::warning(value.at, Phrase::MistakeDecimalPoint.with("word", value.source_text()))];
     }
 
     let field_values = value.fields().iter().map(|field| &field.value);

@@ -1,7 +1,7 @@
 //! Finds the valid word that an unknown word was meant to be.
 
 /// Words of the format, each with other words that mean the same.
-const SYNONYMS: [(&str, &str); 10] = [
+const SYNONYMS: [(&str, &str); 11] = [
     ("resume", "unpause unfreeze unsuspend continue wake"),
     ("heal", "uncut unpartition unfilter unblock reconnect resolve"),
     ("restart", "reboot unkill revive recover restore start"),
@@ -12,6 +12,7 @@ const SYNONYMS: [(&str, &str); 10] = [
     ("disallow", "unallow"),
     ("serving", "writable"),
     ("expired", "invalid"),
+    ("until", "till til to before"),
 ];
 
 /// Returns the entry of `valid_words` that `word` is a synonym or a misspelling of.

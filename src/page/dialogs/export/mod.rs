@@ -2,6 +2,7 @@
 
 mod animation;
 mod file;
+mod guard;
 mod print;
 mod trace;
 mod web_page;
@@ -24,6 +25,7 @@ use crate::page::stage::canvas::{measure_text_scale, rasterize, read_palette};
 use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
 use animation::Format;
+pub(crate) use guard::ExportGuard;
 pub(crate) use print::PrintSheet;
 use trace::ExportOutcome;
 pub(crate) use web_page::save_web_page;

@@ -30,17 +30,21 @@ pub(crate) use embed::EmbedDialog;
 
 /// Returns what the recipient of a link, an embed or an exported file gets.
 pub(crate) fn shared(page: &PageHandle, opening: Opening) -> Shared {
+    with_sender(page, |sender| {
+        // Practice and animations are about the run on screen, even if that is a trial of a draft.
+        let draft = if opening == Opening::Replay { None } else { sender.draft };
+        Shared::new(&Sender { draft, ..*sender }, opening)
+    })
+}
+
+/// Calls `read` with what the user has on screen.
+pub(super) fn with_sender<T>(page: &PageHandle, read: impl Fn(&Sender<'_>) -> T) -> T {
     let is_course_lesson = story::built_in_src(page).is_some();
     page.run.story().with_lesson(|lesson, player| {
-        let share = |draft: Option<&Draft>| Shared::new(&Sender { player, lesson, draft, is_course_lesson }, opening);
-        // Practice and animations are about the run on screen, even if that is a trial of a draft.
-        if opening == Opening::Replay {
-            return share(None);
-        }
-
-        let share_draft = |draft: &Draft| share(Some(draft));
-        let shared_draft = page.with_draft(share_draft).or_else(|| page.with_previewed_draft(share_draft));
-        shared_draft.unwrap_or_else(|| share(None))
+        let read_with = |draft: Option<&Draft>| read(&Sender { player, lesson, draft, is_course_lesson });
+        let read_draft = |draft: &Draft| read_with(Some(draft));
+        let result = page.with_draft(read_draft).or_else(|| page.with_previewed_draft(read_draft));
+        result.unwrap_or_else(|| read_with(None))
     })
 }
 
@@ -113,7 +117,6 @@ pub(crate) fn mode_url(page: &PageHandle) -> Option<PageUrl> {
 pub(crate) fn SaveWebPage() -> Html {
     let page = use_page();
     use_effect_with((), move |()| {
-        page.finish_typing();
         if mode_url(&page).is_none() && names::has_real_names(&page, &shared(&page, Opening::FirstStep)) {
             // This dialog offers to anonymize the cluster first.
             page.dispatch(Change::Dialog(Dialog::Export));

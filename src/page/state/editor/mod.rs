@@ -79,6 +79,10 @@ impl EditorHandle {
         self.0.source_text.replace(text);
     }
 
+    pub(crate) fn source(&self) -> Option<String> {
+        self.0.source_text.borrow().clone()
+    }
+
     /// Calls `read` with each draft that the user can switch to, and whether it is only in memory.
     pub(crate) fn map_other_drafts<T>(&self, read: impl Fn(&SavedDraft, bool) -> T) -> Vec<T> {
         let store = self.0.drafts.borrow();

@@ -2,10 +2,11 @@
 
 use super::{MonResolver, read_list, read_text, read_time};
 use crate::scenario::format::grammar::actions;
+use crate::scenario::format::text::quote;
 use crate::scenario::lesson::{QuestionKind, TaskRules, Translations};
 use crate::scenario::syntax::{DocError, Node};
 use crate::scenario::{Answer, By, Note, Question, Scenario, Scripted, limits, read_conditions};
-use crate::text::Phrase;
+use crate::text::{LocalizedText, Phrase};
 
 /// The fields that restrict which actions may be used to solve a task.
 const TASK_RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
@@ -184,7 +185,7 @@ impl QuestionReader<'_> {
         let answers = node.require_field("answers")?;
         let goal = match &question.answers[..] {
             [goal] if goal.is_correct => goal,
-            _ => return Err(answers.error(Phrase::DocTaskAnswers)),
+            _ => return Err(answers.error(self.goal_advice(question))),
         };
         let Some(answer) = answers.items()?.next() else {
             return Err(answers.error(Phrase::DocTaskAnswers));
@@ -201,5 +202,14 @@ impl QuestionReader<'_> {
             read_conditions(&goal.text, self.scenario).map_err(|error| answer.error(error.message.clone()))?;
         }
         Ok(())
+    }
+
+    /// Says how to write the goal of a task whose answers are not a single, correct one.
+    fn goal_advice(&self, question: &Question) -> LocalizedText {
+        let Some(goal) = question.answers_as_goal() else { return Phrase::DocTaskAnswers.into() };
+        if question.answers.len() > 1 && read_conditions(&goal, self.scenario).is_err() {
+            return Phrase::DocTaskAnswers.into();
+        }
+        Phrase::DocTaskGoal.with("marked_goal", quote(&goal) + "*")
     }
 }

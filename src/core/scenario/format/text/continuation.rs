@@ -2,7 +2,7 @@
 
 use super::{fields_of, format_statement, items_of, object, push_field, quote};
 use crate::scenario::format::grammar::{Form, find_field};
-use crate::scenario::syntax::{Data, DocError, Field, Position, Value};
+use crate::scenario::syntax::{Data, DocError, Field, Position, Value, closest_match};
 use crate::text::Phrase;
 
 /// Identifies which preceding text a translation line, such as `in zh "…"`, applies to.
@@ -63,14 +63,12 @@ fn attach_to_answer(
     position: Position,
     mut fields: Vec<Field>,
 ) -> Result<Option<TranslationTarget>, DocError> {
-    let answer_text = fields.remove(0).value.data;
+    let reference = fields.remove(0).value;
     let Some(answers) = last_answers_mut(document) else {
         return Err(DocError::new(position, Phrase::DocNoQuestionAbove.with("word", keyword)));
     };
-    let Some(answer_index) = find_answer(answers, &answer_text) else {
-        let texts = answers.iter().filter_map(|answer| find_field(answer.fields(), "text"));
-        let list = texts.map(format_answer).collect::<Vec<_>>().join(" ");
-        return Err(DocError::new(position, Phrase::DocNoSuchAnswer.with("answers", list)));
+    let Some(answer_index) = find_answer(answers, &reference.data) else {
+        return Err(unknown_answer_error(&reference, answers));
     };
     let Some(answer) = fields_mut(&mut answers[answer_index]) else { return Ok(None) };
 
@@ -80,6 +78,23 @@ fn attach_to_answer(
         _ => answer.extend(fields),
     }
     Ok((keyword == "because").then_some(TranslationTarget::Explanation(answer_index)))
+}
+
+fn unknown_answer_error(reference: &Value, answers: &[Value]) -> DocError {
+    let values: Vec<&Value> = answers.iter().filter_map(|answer| find_field(answer.fields(), "text")).collect();
+    let texts: Vec<String> = values.iter().map(|value| Form::Words.format(value)).collect();
+    let candidates: Vec<&str> = texts.iter().map(String::as_str).collect();
+
+    let word = Form::Words.format(reference);
+    let other_case = candidates.iter().copied().find(|text| text.eq_ignore_ascii_case(&word));
+    let message = match other_case.or_else(|| closest_match(&word, &candidates)) {
+        Some(text) => Phrase::DocNoSuchAnswerNear.with("near_answer", format_answer(&Value::from(text))),
+        None => {
+            let answer_list: Vec<String> = values.into_iter().map(format_answer).collect();
+            Phrase::DocNoSuchAnswer.with("answers", answer_list.join(" "))
+        }
+    };
+    DocError::new(reference.at, message)
 }
 
 /// Returns the fields of the object that contains the `target` text, and the name of the field that holds its

@@ -4,9 +4,10 @@ use super::continuation::format_answer;
 use super::token::is_separator;
 use super::{Line, object, push_field, quote, quote_if_punctuated};
 use crate::mon::release::options::{OPTIONS, Unit};
+use crate::scenario::Concept;
 use crate::scenario::format::grammar::{Form, Syntax, actions, find_field};
 use crate::scenario::format::keywords;
-use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration, parse_time};
+use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration, intended_word, parse_time, shorten};
 use crate::sim::default_name;
 use crate::text::Phrase;
 
@@ -323,7 +324,26 @@ fn parse_hidden_details(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     if details.is_empty() {
         return Err(line.expected_error(Phrase::DocConcept));
     }
+    check_until(&details)?;
     Ok(vec![Field::new("details", Value::new(position, Data::List(details)))])
+}
+
+/// Fails if the first word that is not a detail is a time, or a misspelling of `until`.
+fn check_until(details: &[Value]) -> Result<(), DocError> {
+    let mut words = details.iter().map(|detail| (detail.at, Form::Words.format(detail)));
+    let Some((at, word)) = words.find(|(_, word)| intended_word(word, &Concept::NAMES).is_none()) else {
+        return Ok(());
+    };
+
+    let correction = if word.starts_with(|c: char| c.is_ascii_digit()) {
+        format!("until {word}")
+    } else if let Some(keyword) = intended_word(&word, &["until"]) {
+        keyword.to_owned()
+    } else {
+        return Ok(());
+    };
+    let message = Phrase::DocUnknownNear.with("word", shorten(&word)).with("kind", Phrase::DocConcept);
+    Err(DocError::new(at, message.with("near", shorten(&correction))))
 }
 
 fn parse_keyword(line: &mut Line<'_>, expected: Phrase) -> Result<Value, DocError> {

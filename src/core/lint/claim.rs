@@ -8,7 +8,7 @@ use crate::text::{Arg, LocalizedText, Phrase};
 
 /// The conditions of `data-expect`, or of an `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Claim {
+pub(crate) struct Claim {
     pub(crate) text: String,
     pub(crate) is_negated: bool,
     pub(crate) conditions: Vec<Condition>,
@@ -101,7 +101,7 @@ fn name(player: &Player, mon: MonId) -> &str {
 }
 
 /// Formats a duration exactly, in the syntax of a scenario.
-pub(super) fn seconds(span: Span) -> String {
+pub(crate) fn seconds(span: Span) -> String {
     let micros = span.as_micros();
     let digits = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
     [digits.trim_end_matches('0').trim_end_matches('.'), "s"].concat()

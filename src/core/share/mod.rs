@@ -1,5 +1,9 @@
 //! Decides what the recipient of a link, an embed or an exported file gets.
 
+mod errors;
+
+pub use errors::ExportError;
+
 use crate::editor::Draft;
 use crate::figure::spec::{FigureSpec, without_secrets};
 use crate::lesson::{HandIn, Lesson, goal_time, make_actions_ordinary};
@@ -208,7 +212,6 @@ impl Shared {
         let scenario = draft.analysis().scenario.as_ref().unwrap_or(draft.run());
         let mut shared = Self::from_run(player, scenario.clone());
         shared.text = without_secrets(draft.valid_text());
-        shared.omissions.extend(draft.omission());
 
         // Actions in a draft's preview are a trial, so the draft has no moment that matches the sender's.
         if player.user_action_count() > 0 {
