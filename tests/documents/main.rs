@@ -23,6 +23,7 @@ mod panels;
 mod pasted;
 mod remarks;
 mod sections;
+mod snippets;
 mod spelling;
 mod surroundings;
 mod text;

@@ -113,7 +113,7 @@ impl Snippet<'_> {
         for (name, value) in &self.attributes {
             html.extend([" ", name]);
             if !value.is_empty() {
-                html.extend(["=\"", value, "\""]);
+                html.extend(["=\"", &escape_markup(value), "\""]);
             }
         }
         html.push('>');

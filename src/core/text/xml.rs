@@ -1,11 +1,22 @@
 //! Escaping for SVG images and HTML snippets.
 
-/// Escapes an HTML element's text. Line breaks, quotes and `>` are kept, so that a scenario stays readable.
+/// Escapes an HTML element's text, for a page in any encoding. Line breaks, quotes and `>` are kept, so that a scenario
+/// stays readable.
 pub(crate) fn escape_text(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;")
+    let mut html = String::new();
+    for c in text.chars() {
+        match c {
+            '&' => html.push_str("&amp;"),
+            '<' => html.push_str("&lt;"),
+            // HTML reads a reference to a control character from U+0080 to U+009F as a character of Windows-1252.
+            '\0'..='\u{9f}' => html.push(c),
+            _ => html.push_str(&format!("&#x{:X};", u32::from(c))),
+        }
+    }
+    html
 }
 
-/// Escapes only the characters that could end an element's text or a double-quoted attribute.
+/// Like [`escape_text`], but also for a double-quoted attribute.
 pub(crate) fn escape_markup(text: &str) -> String {
     escape_text(text).replace('"', "&quot;")
 }
@@ -16,5 +27,6 @@ pub(crate) fn escape_markup(text: &str) -> String {
 /// because XML cannot represent most of them.
 pub fn escape_xml(text: &str) -> String {
     let is_forbidden = |c: char| c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}');
-    escape_markup(text).replace('>', "&gt;").replace(is_forbidden, " ")
+    let escaped = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;");
+    escaped.replace(is_forbidden, " ")
 }
