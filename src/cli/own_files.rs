@@ -4,16 +4,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Display};
-use std::fs;
-use std::io;
-use std::path::Path;
-use std::process;
+use std::fs::{self, File};
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
 
 use crate::error::{Error, Result};
 use crate::output;
 
 pub(crate) const RECORD_FILE: &str = ".monscope-record";
 const RECORD_HEADER: &str = "monscope record v1";
+/// A temporary file has a number between these.
+const TEMPORARY_PREFIX: &str = ".monscope-";
+const TEMPORARY_SUFFIX: &str = ".tmp";
 
 /// The CRC-32 of a file. Git may convert the line endings of a text, so CRLF counts as LF.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -101,12 +103,12 @@ impl Existing {
 /// Writes a file in one step, creating its parent folders. A half-written file would look like the user's edit.
 pub(crate) fn replace(path: &Path, contents: &[u8]) -> Result<()> {
     let to_error = |error| Error::cannot_write(path, error);
-    let temporary_path = path.with_file_name(format!(".monscope-{}.tmp", process::id()));
     output::create_parent_folders(path).map_err(to_error)?;
+    let (mut file, temporary_path) = create_temporary_file(path).map_err(to_error)?;
 
-    let result = fs::write(&temporary_path, contents).and_then(|()| {
+    let result = file.write_all(contents).and_then(|()| {
         if let Ok(metadata) = path.metadata() {
-            fs::set_permissions(&temporary_path, metadata.permissions())?;
+            file.set_permissions(metadata.permissions())?;
         }
         fs::rename(&temporary_path, path)
     });
@@ -114,4 +116,39 @@ pub(crate) fn replace(path: &Path, contents: &[u8]) -> Result<()> {
         let _ = fs::remove_file(&temporary_path);
     }
     result.map_err(to_error)
+}
+
+/// Creates a file beside `path`. It is locked while it is open, which shows other commands that it is in use.
+fn create_temporary_file(path: &Path) -> io::Result<(File, PathBuf)> {
+    loop {
+        // A name is never reused, so that a command which has found a stale file cannot remove its successor.
+        let number = getrandom::u64().map_err(|error| io::Error::other(error.to_string()))?;
+        let temporary_path = path.with_file_name(format!("{TEMPORARY_PREFIX}{number}{TEMPORARY_SUFFIX}"));
+        let file = File::create_new(&temporary_path)?;
+        // On a file system without locks, no command removes temporary files.
+        let _ = file.lock();
+
+        // Another command may have removed the file before it was locked.
+        if temporary_path.try_exists()? {
+            return Ok((file, temporary_path));
+        }
+    }
+}
+
+/// Removes the temporary files that interrupted commands have left in `folder`.
+pub(crate) fn remove_stale_files(folder: &Path) {
+    let Ok(entries) = fs::read_dir(folder) else { return };
+    for entry in entries.flatten().filter(is_temporary_file) {
+        if let Ok(file) = File::open(entry.path())
+            && file.try_lock_shared().is_ok()
+        {
+            let _ = fs::remove_file(entry.path());
+        }
+    }
+}
+
+fn is_temporary_file(entry: &fs::DirEntry) -> bool {
+    let name = entry.file_name();
+    let number = name.to_str().and_then(|name| name.strip_circumfix(TEMPORARY_PREFIX, TEMPORARY_SUFFIX));
+    number.is_some_and(|number| number.parse::<u64>().is_ok()) && entry.file_type().is_ok_and(|kind| kind.is_file())
 }

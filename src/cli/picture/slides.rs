@@ -34,6 +34,7 @@ pub(super) fn write(folder: &Path, slides: &[(String, String)]) -> Result<()> {
         }
     }
 
+    own_files::remove_stale_files(folder);
     for (name, svg) in slides {
         own_files::replace(&folder.join(name), add_checksum(name, svg).as_bytes())?;
     }

@@ -1,6 +1,7 @@
 //! Updates a folder from `monscope embed` without losing the user's changes.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -76,6 +77,7 @@ pub(super) fn write(folder: &Path, files: &[NewFile]) -> Result<()> {
     let planner = Planner { folder, files, record: Record::read(folder) };
     let steps = files.iter().map(|file| planner.plan(file)).collect::<Result<Vec<_>>>()?;
     let has_record = planner.record.is_some();
+    remove_stale_files(folder, &steps);
     back_up(folder, &steps, has_record)?;
 
     // Record both versions first, so that the next run recognizes either if this one is interrupted.
@@ -169,6 +171,13 @@ impl Planner<'_> {
             let is_built_in = self.files.iter().any(|other| other.name.starts_with(&lesson_folder));
             !is_built_in && self.folder.join(lesson_folder).is_dir() && text.contains(lesson)
         })
+    }
+}
+
+fn remove_stale_files(folder: &Path, steps: &[Step<'_>]) {
+    let subfolders = steps.iter().map(|step| step.file.name.rsplit_once('/').unwrap_or_default().0);
+    for subfolder in BTreeSet::from_iter(subfolders) {
+        own_files::remove_stale_files(&folder.join(subfolder));
     }
 }
 

@@ -114,3 +114,16 @@ fn a_link_is_not_a_slide() -> io::Result<()> {
     assert_eq!(draw(folder.path(), 1)?.status, 2);
     Ok(())
 }
+
+#[test]
+fn temporary_files_are_removed_unless_a_running_command_has_locked_them() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    fs::write(folder.path().join(".monscope-1.tmp"), "half")?;
+    let locked_file = fs::File::create(folder.path().join(".monscope-2.tmp"))?;
+    locked_file.lock()?;
+
+    assert_eq!(draw(folder.path(), 2)?.status, 0);
+    drop(locked_file);
+    assert_eq!(Vec::from_iter(read_all(folder.path())?.keys()), [".monscope-2.tmp", "01.svg", "02.svg"]);
+    Ok(())
+}

@@ -202,6 +202,23 @@ fn the_target_of_a_link_is_never_changed() -> std::io::Result<()> {
 }
 
 #[test]
+fn temporary_files_are_removed_unless_a_running_command_has_locked_them() -> std::io::Result<()> {
+    let folder = Folder::new("embed .");
+    let stale_names = [".monscope-1.tmp", "films/.monscope-23375.tmp", "course/first/.monscope-2.tmp"];
+    let other_names = ["films/.monscope-3.tmp", ".monscope-notes.tmp"];
+    for name in stale_names.iter().chain(&other_names) {
+        folder.write(name, "half");
+    }
+    let locked_file = fs::File::open(folder.path.join(other_names[0]))?;
+    locked_file.lock()?;
+
+    folder.upgrade(1);
+    assert_eq!(stale_names.map(|name| folder.has(name)), [false; 3]);
+    assert_eq!(other_names.map(|name| folder.has(name)), [true; 2]);
+    Ok(())
+}
+
+#[test]
 fn check_skips_a_backup() {
     let folder = Folder::new("embed --figures .");
     folder.write("../page.html", "<p>No figures");
