@@ -69,6 +69,11 @@ impl Record {
         self.0.get(name).is_some_and(|checksums| checksums.contains(&checksum))
     }
 
+    /// Whether `checksum` is the only one of its file.
+    pub(crate) fn has_only(&self, name: &str, checksum: Checksum) -> bool {
+        self.0.get(name).is_some_and(|checksums| checksums.iter().eq([&checksum]))
+    }
+
     pub(crate) fn add(&mut self, name: &str, checksum: Checksum) {
         self.0.entry(name.to_owned()).or_default().insert(checksum);
     }

@@ -9,7 +9,7 @@ use monscope_core::scenario::links::hosting::{EMBED_FOLDER, Host};
 use monscope_site::Pack;
 
 use super::previews::{self, Preview};
-use super::update::{self, NewFile};
+use super::update::{NewFile, Update};
 use super::{Site, figures};
 use crate::error::{Error, Result};
 use crate::output;
@@ -27,7 +27,9 @@ pub(super) enum Layout {
 pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
     let folder = parent_dir.join(EMBED_FOLDER);
     let layout = if figures_only { Layout::FigurePackage } else { Layout::Full };
-    update::write(&folder, &site_files(&folder, site, layout)?)?;
+    let mut update = Update::new(&folder);
+    update.add(site_files(&folder, site, layout)?)?;
+    update.apply()?;
     output::print_line(folder.to_string_lossy())?;
 
     if !figures_only {

@@ -5,7 +5,7 @@ use std::path::{self, Path};
 
 use super::Site;
 use super::embed::{self, Layout};
-use super::update::{self, NewFile};
+use super::update::{NewFile, Update};
 use crate::error::Result;
 use crate::output;
 
@@ -23,7 +23,9 @@ pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Resu
     }
     // Tell Git to track `dist`: the extension needs it, but most Python projects ignore folders of that name.
     files.push(NewFile { name: ".gitignore".into(), contents: b"!dist/\n__pycache__/\n".into(), is_program: false });
-    update::write(&package_dir, &files)?;
+    let mut update = Update::new(&package_dir);
+    update.add(files)?;
+    update.apply()?;
     output::print_line(package_dir.to_string_lossy())?;
 
     output::note("add these lines to conf.py, then write `.. mon-figure:: leader-dies` in a document:");

@@ -66,31 +66,69 @@ impl Action {
     }
 }
 
-struct Step<'a> {
-    file: &'a NewFile,
+struct Step {
+    file: NewFile,
     action: Action,
-    old_checksum: Option<Checksum>,
 }
 
-/// Writes `files` to `folder`, and reports the user's files that it kept or backed up. Removes nothing.
-pub(super) fn write(folder: &Path, files: &[NewFile]) -> Result<()> {
-    let planner = Planner { folder, files, record: Record::read(folder) };
-    let steps = files.iter().map(|file| planner.plan(file)).collect::<Result<Vec<_>>>()?;
-    let has_record = planner.record.is_some();
-    remove_stale_files(folder, &steps);
-    back_up(folder, &steps, has_record)?;
+/// The planned changes to a folder. Nothing is written before [`Self::apply`].
+pub(super) struct Update<'a> {
+    folder: &'a Path,
+    record: Option<Record>,
+    steps: Vec<Step>,
+}
 
-    // Record both versions first, so that the next run recognizes either if this one is interrupted.
-    let mut record = planner.record.unwrap_or_default();
-    for step in steps.iter().filter(|step| !step.action.keeps()) {
-        record.add(&step.file.name, step.file.checksum());
-        if let Some(checksum) = step.old_checksum {
-            record.add(&step.file.name, checksum);
-        }
+impl<'a> Update<'a> {
+    pub(super) fn new(folder: &'a Path) -> Self {
+        Self { folder, record: Record::read(folder), steps: Vec::new() }
     }
-    record.write(folder)?;
 
-    for Step { file, action, .. } in &steps {
+    /// Decides what to do with each file.
+    pub(super) fn add(&mut self, files: Vec<NewFile>) -> Result<()> {
+        let planner = Planner { folder: self.folder, files: &files, record: self.record.as_ref() };
+        let actions = files.iter().map(|file| planner.plan(file)).collect::<Result<Vec<_>>>()?;
+        self.steps.extend(files.into_iter().zip(actions).map(|(file, action)| Step { file, action }));
+        Ok(())
+    }
+
+    /// Writes the files, and reports the user's files that it kept or backed up. Removes none of the user's files.
+    pub(super) fn apply(self) -> Result<()> {
+        let Self { folder, record, steps } = self;
+        remove_stale_files(folder, &steps);
+        let backup_folder = back_up(folder, &steps, record.is_some())?;
+
+        write_files(folder, &steps, record).map_err(|error| match &backup_folder {
+            Some(path) => {
+                error.help(format!("keep `{}`, which may have the only copy of your changes", path.display()))
+            }
+            None => error,
+        })?;
+
+        if backup_folder.is_some() {
+            output::help("repeat any changes that you still need, then delete the backup folder");
+        }
+        if let Some(names) = list_names(&steps, Action::keeps) {
+            output::note(format!("kept your version of {names}"));
+            output::help("to get this release's version of a file, delete yours and run this command again");
+        }
+        Ok(())
+    }
+}
+
+fn write_files(folder: &Path, steps: &[Step], mut record: Option<Record>) -> Result<()> {
+    // Add the new versions first, so that the next run recognizes either version if this one is interrupted. The record
+    // of an edited file stays as it is, and so does a missing record, so that the next run makes a backup again.
+    if let Some(record) = &mut record {
+        for Step { file, action } in steps {
+            if matches!(action, Action::Skip | Action::Write) {
+                record.add(&file.name, file.checksum());
+            }
+        }
+        record.write(folder)?;
+    }
+
+    let mut record = record.unwrap_or_default();
+    for Step { file, action } in steps {
         if action.writes() {
             own_files::replace(&folder.join(&file.name), &file.contents)?;
         }
@@ -98,31 +136,25 @@ pub(super) fn write(folder: &Path, files: &[NewFile]) -> Result<()> {
             record.set(&file.name, file.checksum());
         }
     }
-    record.write(folder)?;
-
-    if let Some(names) = list_names(&steps, Action::keeps) {
-        output::note(format!("kept your version of {names}"));
-        output::help("to get this release's version of a file, delete yours and run this command again");
-    }
-    Ok(())
+    record.write(folder)
 }
 
 struct Planner<'a> {
     folder: &'a Path,
     files: &'a [NewFile],
-    record: Option<Record>,
+    record: Option<&'a Record>,
 }
 
 impl Planner<'_> {
-    fn plan<'a>(&self, file: &'a NewFile) -> Result<Step<'a>> {
+    fn plan(&self, file: &NewFile) -> Result<Action> {
         let old_contents = match Existing::at(&self.folder.join(&file.name))? {
-            Existing::Nothing => return Ok(Step { file, action: Action::Write, old_checksum: None }),
-            Existing::Other => return Ok(Step { file, action: self.action_for_edited(file), old_checksum: None }),
+            Existing::Nothing => return Ok(Action::Write),
+            Existing::Other => return Ok(self.action_for_edited(file)),
             Existing::File(contents) => contents,
         };
 
         let old_checksum = Checksum::of(&old_contents);
-        let action = if old_contents == *file.contents {
+        Ok(if old_contents == *file.contents {
             Action::Skip
         } else if old_checksum == file.checksum() || self.is_recorded(file, old_checksum) {
             Action::Write
@@ -130,14 +162,13 @@ impl Planner<'_> {
             self.action_for_edited(file)
         } else {
             self.action_without_record(file, &old_contents)
-        };
-        Ok(Step { file, action, old_checksum: Some(old_checksum) })
+        })
     }
 
     fn action_for_edited(&self, file: &NewFile) -> Action {
         // A program file that was made from another build would break the site.
-        let is_outdated = !self.is_recorded(file, file.checksum());
-        if file.is_program && is_outdated { Action::BackUpAndWrite } else { Action::Keep }
+        let is_from_this_build = self.record.is_some_and(|record| record.has_only(&file.name, file.checksum()));
+        if file.is_program && !is_from_this_build { Action::BackUpAndWrite } else { Action::Keep }
     }
 
     /// Chooses the action for a file that may be either an edit or the file of an earlier release.
@@ -153,7 +184,7 @@ impl Planner<'_> {
     }
 
     fn is_recorded(&self, file: &NewFile, checksum: Checksum) -> bool {
-        self.record.as_ref().is_some_and(|record| record.contains(&file.name, checksum))
+        self.record.is_some_and(|record| record.contains(&file.name, checksum))
     }
 
     fn is_in_linked_folder(&self, file: &NewFile) -> bool {
@@ -174,15 +205,16 @@ impl Planner<'_> {
     }
 }
 
-fn remove_stale_files(folder: &Path, steps: &[Step<'_>]) {
+fn remove_stale_files(folder: &Path, steps: &[Step]) {
     let subfolders = steps.iter().map(|step| step.file.name.rsplit_once('/').unwrap_or_default().0);
     for subfolder in BTreeSet::from_iter(subfolders) {
         own_files::remove_stale_files(&folder.join(subfolder));
     }
 }
 
-fn back_up(folder: &Path, steps: &[Step<'_>], has_record: bool) -> Result<()> {
-    let Some(listed_names) = list_names(steps, Action::backs_up) else { return Ok(()) };
+/// Returns the backup folder, if one was needed.
+fn back_up(folder: &Path, steps: &[Step], has_record: bool) -> Result<Option<PathBuf>> {
+    let Some(listed_names) = list_names(steps, Action::backs_up) else { return Ok(None) };
     let backup_folder = unused_backup_folder(folder);
     for Step { file, .. } in steps.iter().filter(|step| step.action.backs_up()) {
         let path = folder.join(&file.name);
@@ -205,8 +237,7 @@ fn back_up(folder: &Path, steps: &[Step<'_>], has_record: bool) -> Result<()> {
         output::note(format!("the folder has no valid `{RECORD_FILE}`, so monscope cannot tell what you have edited"));
         output::note(format!("kept a copy of each file that differs in `{backup_label}`: {listed_names}"));
     }
-    output::help("repeat any changes that you still need, then delete the backup folder");
-    Ok(())
+    Ok(Some(backup_folder))
 }
 
 fn unused_backup_folder(folder: &Path) -> PathBuf {
@@ -215,8 +246,8 @@ fn unused_backup_folder(folder: &Path) -> PathBuf {
 }
 
 /// Lists the files with a matching action for a message, or returns `None` if there are none.
-fn list_names(steps: &[Step<'_>], matches: fn(Action) -> bool) -> Option<String> {
-    let files = steps.iter().filter(|step| matches(step.action)).map(|step| step.file);
+fn list_names(steps: &[Step], matches: fn(Action) -> bool) -> Option<String> {
+    let files = steps.iter().filter(|step| matches(step.action)).map(|step| &step.file);
     let (course_files, other_files): (Vec<_>, Vec<_>) = files.partition(|file| file.is_in_course());
 
     let named_files = course_files.iter().chain(other_files.iter().take(MAX_NAMED_FILES));

@@ -32,6 +32,17 @@ impl Folder {
         output.stderr
     }
 
+    /// Runs an upgrade that fails after `index.html`, at a folder that it cannot create. Returns its messages.
+    #[cfg(unix)]
+    fn fail_to_upgrade(&self) -> String {
+        let obstacle = self.path.join("course/second");
+        std::os::unix::fs::symlink("nowhere", &obstacle).expect("a writable folder");
+        let output = capture(monscope(self.args).env("MONSCOPE_FIXTURE", "release 2").current_dir(&self.project));
+        assert_eq!(output.status, 2, "{}", output.stderr);
+        fs::remove_file(obstacle).expect("a removable link");
+        output.stderr
+    }
+
     fn read(&self, name: &str) -> String {
         fs::read_to_string(self.path.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
     }
@@ -141,6 +152,40 @@ fn without_a_valid_record_each_file_that_differs_is_copied_and_an_added_lesson_s
         assert_eq!([folder.read(LESSON), folder.read("course/lessons.txt")], ["release 3\n", "first\nown\n"]);
         assert!(!folder.has("monscope-backup-2"));
     }
+}
+
+#[cfg(unix)]
+#[test]
+fn after_a_failed_upgrade_an_edit_is_backed_up_again() {
+    for has_record in [true, false] {
+        let folder = Folder::new("embed .");
+        if !has_record {
+            folder.remove(RECORD);
+        }
+        folder.write("index.html", "edited");
+        let messages = folder.fail_to_upgrade();
+        assert!(messages.contains("monscope-backup-1") && !messages.contains("delete"), "{messages}");
+
+        // The command could also have failed before it replaced this file.
+        fs::rename(folder.path.join("monscope-backup-1/index.html"), folder.path.join("index.html")).expect("a backup");
+        fs::remove_dir_all(folder.path.join("monscope-backup-1")).expect("a removable folder");
+
+        let messages = folder.upgrade(2);
+        assert!(messages.contains("index.html") && messages.contains("delete the backup folder"), "{messages}");
+        assert_eq!([folder.read("index.html"), folder.read("monscope-backup-1/index.html")], ["release 2\n", "edited"]);
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_program_file_that_is_edited_after_a_failed_upgrade_is_not_taken_for_the_new_release() {
+    let folder = Folder::new("embed .");
+    folder.fail_to_upgrade();
+    folder.write("loader.js", "release 1, edited");
+
+    folder.upgrade(2);
+    assert_eq!(folder.read("loader.js"), "release 2\n");
+    assert_eq!(folder.read("monscope-backup-1/loader.js"), "release 1, edited");
 }
 
 #[test]
