@@ -94,9 +94,9 @@ pub(crate) enum Command {
         /// The shell to generate the script for
         shell: clap_complete::Shell,
     },
-    /// Write the previews of the built-in scenarios (part of building the site)
+    /// Write the previews and the packed course (part of building the site)
     #[command(hide = true)]
-    WritePreviews { folder: PathBuf },
+    FinishSite { folder: PathBuf },
 }
 
 /// Parses the arguments of this process, passes them to `execute` and reports any error.

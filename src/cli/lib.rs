@@ -67,7 +67,7 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
         Command::List => list::execute(lang)?,
         Command::Embed { folder, figures, sphinx: false } => site::embed::execute(&folder, site, figures)?,
         Command::Embed { folder, figures, sphinx: true } => site::sphinx::execute(&folder, site, figures)?,
-        Command::WritePreviews { folder } => site::previews::write_all(&folder)?,
+        Command::FinishSite { folder } => site::finish(&folder)?,
         Command::Completions { shell } => completions::execute(shell)?,
     }
     Ok(ExitCode::SUCCESS)

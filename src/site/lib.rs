@@ -28,7 +28,7 @@ pub use assets::add_package_files;
 pub use book::write_book_sources;
 pub use course::localize_lesson;
 pub use files::{copy_dir, list_files};
-pub use pack::{Pack, write_packs};
+pub use pack::{COURSE_PACK, Pack, is_pack, write_packs};
 pub use sections::convert_sections;
 
 /// The source directories of the page and core packages. Both are needed because they are nested only in a checkout.

@@ -1,6 +1,7 @@
 //! Packs the site's scripts, wasm and texts into classic scripts, which browsers load from disk.
 //!
 //! A pack is only data: each file is deflated and encoded in Base64. `www/element/monscope-offline.js` reads it.
+//! The course is in neither pack, because users edit it. The CLI and the page pack it with the core's `pack_course`.
 
 use std::path::Path;
 
@@ -13,6 +14,8 @@ use crate::files::list_files;
 
 /// Reads the packs. It is also packed, because an exported web page needs a copy.
 pub(crate) const LOADER: &str = "monscope-offline.js";
+/// The script that has the course of a folder on disk.
+pub const COURSE_PACK: &str = "monscope-offline-course.js";
 const COMPRESSION_LEVEL: u8 = 6;
 /// The length of the code that an error quotes.
 const EXCERPT_CHARS: usize = 40;
@@ -21,7 +24,7 @@ const EXCERPT_CHARS: usize = 40;
 pub enum Pack {
     /// `<mon-figure>`, with the scenarios of the primer and the manual.
     Figure,
-    /// `<mon-scope>`, with the course. An exported web page contains only this pack.
+    /// `<mon-scope>`. An exported web page contains this pack.
     App,
 }
 
@@ -62,14 +65,16 @@ impl Pack {
     }
 }
 
+/// Whether `name` is a script that is generated from other files of the site.
+pub fn is_pack(name: &str) -> bool {
+    name == COURSE_PACK || Pack::from_file_name(name).is_some()
+}
+
 /// Returns the packs that contain a file of the site.
 fn packs_of(name: &str) -> &'static [Pack] {
     if let Some((folder, path)) = name.split_once('/') {
-        return match folder {
-            "primer" | "manual" if path.ends_with(".txt") => &[Pack::Figure],
-            "course" => &[Pack::App],
-            _ => &[],
-        };
+        let is_figure_scenario = matches!(folder, "primer" | "manual") && path.ends_with(".txt");
+        return if is_figure_scenario { &[Pack::Figure] } else { &[] };
     }
 
     let is_figure_module = is_module(name) && name.contains("figure");
@@ -122,7 +127,7 @@ pub(crate) fn check_imports(site_dir: &Path) -> Result<()> {
 }
 
 fn is_module(name: &str) -> bool {
-    let is_classic_script = matches!(name, LOADER | "needs.js") || Pack::from_file_name(name).is_some();
+    let is_classic_script = matches!(name, LOADER | "needs.js") || is_pack(name);
     name.ends_with(".js") && !is_classic_script
 }
 
@@ -188,9 +193,10 @@ mod tests {
     fn each_pack_has_only_the_files_of_its_element() {
         for (names, expected) in [
             ("monscope-figure-app_bg.wasm primer/rank.txt manual/election/defer.txt", [true, false]),
-            ("monscope-files_bg.wasm course/lessons.txt THIRD-PARTY-NOTICES.txt monscope-offline.js", [false, true]),
+            ("monscope-files_bg.wasm THIRD-PARTY-NOTICES.txt monscope-offline.js", [false, true]),
             ("cluster.js words.zh.txt", [true, true]),
             ("index.html primer/rank.svg stills/sync.txt monscope-offline-figure.js", [false, false]),
+            ("course/lessons.txt monscope-offline-course.js", [false, false]),
         ] {
             for name in names.split(' ') {
                 assert_eq!(Pack::ALL.map(|pack| pack.includes(name)), expected, "{name}");

@@ -18,7 +18,7 @@ fn main() -> Result<()> {
     assemble(&Sources::new(&source_dir, source_dir.join("src/core")), &site_dir, profile)?;
     if profile == Profile::Release {
         write_packs(&site_dir)?;
-        write_previews(&source_dir, &site_dir)?;
+        finish_site(&source_dir, &site_dir)?;
     }
     Ok(())
 }
@@ -27,16 +27,16 @@ fn required_var(name: &str) -> Result<OsString> {
     env::var_os(name).with_context(|| format!("{name} is not set; run `trunk build` instead"))
 }
 
-/// Writes the preview images of the built-in scenarios. Runs the CLI instead of linking it, so that `trunk serve` does
-/// not also compile the core natively on every change.
-fn write_previews(source_dir: &Path, site_dir: &Path) -> Result<()> {
+/// Writes the files that need the core: the previews and the packed course. Runs the CLI instead of linking it, so that
+/// `trunk serve` does not also compile the core natively on every change.
+fn finish_site(source_dir: &Path, site_dir: &Path) -> Result<()> {
     let status = Command::new(env!("CARGO"))
         .current_dir(source_dir)
         .args(["run", "--quiet", "--profile=test", "--package", "monscope", "--no-default-features"])
-        .args(["--", "write-previews"])
+        .args(["--", "finish-site"])
         .arg(site_dir)
         .status()
         .context("cannot run cargo")?;
-    ensure!(status.success(), "cannot draw the previews of the built-in scenarios");
+    ensure!(status.success(), "cannot draw the previews or pack the course");
     Ok(())
 }

@@ -98,6 +98,16 @@ async function paste(page, html) {
   await page.page.goto(`${page.origin}/pasted.html`);
 }
 
+test("a snippet keeps its text in a page that declares no encoding", () =>
+  withPage({}, async (page) => {
+    await page.open(`#t=9000&autoplay=0&s=${encodeURIComponent('monitors 3\nnote 9s "naïve 选举"')}`);
+    await page.share("Embed");
+    const snippet = await page.region.getByRole("textbox", { name: "Code to paste" }).inputValue();
+    await paste(page, snippet.replaceAll(/monscope-[\d.]+\//g, "/docs/monscope/"));
+    await page.ready();
+    await page.page.getByText("naïve 选举").filter({ visible: true }).first().waitFor();
+  }));
+
 test("served locally, a link has a warning, and snippets use the folder that a command writes", () =>
   withPage({}, async (page) => {
     await page.open(`#t=9000&autoplay=0&s=${encodeURIComponent('monitors 3\nnote 20s "a < b"')}`);

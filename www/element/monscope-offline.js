@@ -16,7 +16,10 @@
   const ENTRIES = ["page.js", "monscope-blocks.js", "figure-blocks.js", ...Object.values(ELEMENTS)];
   const PACKED_IMPORT = /"packed:([^"]+)"/g;
 
-  /** Each pack's files by name, deflated and in Base64. @type {Record<string, Record<string, string>>} */
+  /**
+   * Each pack's files by name, in Base64. They are deflated, except in `course`; see src/core/lesson/course.rs.
+   * @type {Record<string, Record<string, string>>}
+   */
   const packs = {};
   /** The URLs by which the page names its modules, since a query can have options. @type {Map<string, string>} */
   const entryUrls = new Map();
@@ -42,6 +45,23 @@
     return packs[name];
   });
 
+  /** @param {string} base64 */
+  function decodeFile(base64) {
+    const binary = atob(base64);
+    const bytes = new Uint8Array(binary.length);
+    for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
+    return new Response(bytes);
+  }
+
+  /**
+   * Returns a file of the loaded course, in Base64. Compares URLs, because a lesson's name can have any character.
+   * @param {string} name
+   */
+  function findCourseFile(name) {
+    const { href } = new URL(folder + name);
+    return Object.entries(packs.course ?? {}).find(([url]) => new URL(folder + url).href === href)?.[1];
+  }
+
   /** @param {string} name */
   async function readFile(name) {
     for (const pack of PACKS) {
@@ -52,14 +72,15 @@
         return new Response(`monscopeOffline.packs.${pack}=${JSON.stringify(files)};\n`);
       }
       if (!Object.hasOwn(files, name)) continue;
-      const binary = atob(files[name]);
-      const bytes = new Uint8Array(binary.length);
-      for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
       // eslint-disable-next-line compat/compat -- `start` checks that it exists.
-      const body = new Response(bytes).body.pipeThrough(new DecompressionStream("deflate-raw"));
+      const body = decodeFile(files[name]).body.pipeThrough(new DecompressionStream("deflate-raw"));
       return new Response(body, { headers: name.endsWith(".wasm") ? { "content-type": "application/wasm" } : {} });
     }
-    if (!/\.(js|wasm|sheet\.txt)$/.test(name)) return undefined;
+    if (!/\.(js|wasm|sheet\.txt)$/.test(name)) {
+      await loadPack("course");
+      const base64 = findCourseFile(name);
+      return base64 === undefined ? undefined : decodeFile(base64);
+    }
     if (content) throw new Error("this file is incomplete. Download or export it again.");
     const missing = PACKS.find((pack) => !packs[pack]) ?? "app";
     throw new Error(`monscope-offline-${missing}.js is missing or incomplete. Run \`monscope embed\` to write it.`);
@@ -141,7 +162,7 @@
     packs,
     isSingleFile: Boolean(content),
     startParams: content?.dataset.start,
-    hasFile: (name) => Object.hasOwn(packs.app, name.replace(/^\.\//, "")),
+    hasFile: (name) => findCourseFile(name) !== undefined,
     fetch: fetchFile,
     load: importModule,
     start: startOnce,

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 use fs_err as fs;
-use monscope_site::{Pack, Sources, add_package_files, copy_dir, list_files};
+use monscope_site::{Sources, add_package_files, copy_dir, is_pack, list_files};
 
 fn main() -> Result<()> {
     println!("cargo::rerun-if-env-changed=MONSCOPE_PAGE");
@@ -76,7 +76,7 @@ fn embedded_site_expression(sources: &Sources, site_dir: &Path, is_optimized: bo
 
     let mut site_files = list_files(site_dir)?;
     // The CLI renders the packs on demand.
-    site_files.retain(|(name, _)| Pack::from_file_name(name).is_none());
+    site_files.retain(|(name, _)| !is_pack(name));
     let site_table = file_table_expression(site_files);
 
     let mut sphinx_files = list_files(&sources.page.join("www/sphinx/sphinx_monscope"))?;

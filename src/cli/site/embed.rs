@@ -6,12 +6,13 @@ use std::path::Path;
 
 use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::links::hosting::{EMBED_FOLDER, Host};
-use monscope_site::Pack;
+use monscope_site::{COURSE_PACK, Pack};
 
+use super::packs::UpdatedSite;
 use super::previews::{self, Preview};
 use super::update::{NewFile, Update};
 use super::{Site, figures};
-use crate::error::{Error, Result};
+use crate::error::Result;
 use crate::output;
 
 /// The part of the site to write.
@@ -28,7 +29,7 @@ pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Resu
     let folder = parent_dir.join(EMBED_FOLDER);
     let layout = if figures_only { Layout::FigurePackage } else { Layout::Full };
     let mut update = Update::new(&folder);
-    update.add(site_files(&folder, site, layout)?)?;
+    add_site(&mut update, "", site, layout)?;
     update.apply()?;
     output::print_line(folder.to_string_lossy())?;
 
@@ -46,42 +47,40 @@ pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Resu
     Ok(())
 }
 
-/// Returns the files to write to `folder`.
-pub(super) fn site_files(folder: &Path, site: Site, layout: Layout) -> Result<Vec<NewFile>> {
+/// Adds the site's files to `update`. `prefix` is their subfolder: empty, or ending in `/`.
+pub(super) fn add_site(update: &mut Update<'_>, prefix: &str, site: Site, layout: Layout) -> Result<()> {
     let embedded_files = if layout == Layout::Full {
         site.files()?.iter().map(|&(name, contents)| (name, contents.into())).collect()
     } else {
-        figures::check_folder(folder)?;
+        figures::check_folder(&update.path(prefix))?;
         figures::files(site, layout)?
     };
-    let mut files: Vec<_> =
-        embedded_files.iter().map(|(name, contents)| site_file((*name).to_owned(), contents.clone())).collect();
+    update.add(embedded_files.iter().map(|(name, contents)| site_file(prefix, name, contents.clone())).collect())?;
 
-    let packs: &[Pack] = if layout == Layout::Full { &Pack::ALL } else { &[Pack::Figure] };
-    for pack in packs {
-        let script = pack.render(&embedded_files).map_err(|error| Error::new(error.to_string()))?;
-        files.push(site_file(pack.file_name(), script.into_bytes().into()));
-    }
-
+    let updated_site = UpdatedSite { update, prefix, release_files: &embedded_files };
+    let mut generated_files = vec![(Pack::Figure.file_name(), updated_site.render_pack(Pack::Figure)?)];
     if layout == Layout::Full {
+        generated_files.push((Pack::App.file_name(), updated_site.render_pack(Pack::App)?));
+        generated_files.push((COURSE_PACK.to_owned(), updated_site.render_course()?));
+
         let is_embedded = |preview: &Preview| embedded_files.iter().any(|(name, _)| *name == preview.path());
         let missing_previews: Vec<_> = Preview::all().filter(|preview| !is_embedded(preview)).collect();
-        for (name, contents) in previews::render(&missing_previews)? {
-            files.push(site_file(name, contents.into_bytes().into()));
-        }
+        generated_files.extend(previews::render(&missing_previews)?);
     }
+    let to_file = |(name, text): (String, String)| site_file(prefix, &name, text.into_bytes().into());
+    update.add(generated_files.into_iter().map(to_file).collect())?;
 
     if !site.optimized {
         output::warn("monscope was built without `wasm-opt`, so the files work but are larger than necessary");
         output::help("run `npm install --global binaryen`, then reinstall monscope from a clean build");
     }
-    Ok(files)
+    Ok(())
 }
 
-fn site_file(name: String, contents: Cow<'static, [u8]>) -> NewFile {
+fn site_file(prefix: &str, name: &str, contents: Cow<'static, [u8]>) -> NewFile {
     // The subfolders have the course, the manual and the pictures.
-    let is_program = !name.contains('/') && !matches!(name.as_str(), "README.txt" | "icon.svg");
-    NewFile { name, contents, is_program }
+    let is_program = !name.contains('/') && !matches!(name, "README.txt" | "icon.svg");
+    NewFile { name: [prefix, name].concat(), contents, is_program }
 }
 
 pub(super) fn print_hosting_advice() {

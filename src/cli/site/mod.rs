@@ -3,13 +3,21 @@
 pub(crate) mod embed;
 mod figures;
 pub(crate) mod open;
-pub(crate) mod previews;
+mod packs;
+mod previews;
 mod routes;
 mod server;
 pub(crate) mod sphinx;
 pub(crate) mod update;
 
+use std::path::Path;
+
+use monscope_site::COURSE_PACK;
+
 use crate::error::{Error, Result};
+use crate::output;
+use packs::UpdatedSite;
+use update::Update;
 
 /// The relative path and contents of each file.
 type EmbeddedFiles = &'static [(&'static str, &'static [u8])];
@@ -53,4 +61,11 @@ impl Site {
             fix.lines().fold(Error::new(reason), Error::help)
         })
     }
+}
+
+/// Adds the previews and the packed course to a site that is being built.
+pub(crate) fn finish(folder: &Path) -> Result<()> {
+    previews::write_all(folder)?;
+    let site = UpdatedSite { update: &Update::new(folder), prefix: "", release_files: &[] };
+    output::write_file(&folder.join(COURSE_PACK), site.render_course()?)
 }

@@ -14,16 +14,15 @@ const PACKAGE_NAME: &str = "sphinx_monscope";
 pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
     let package_dir = parent_dir.join(PACKAGE_NAME);
     let layout = if figures_only { Layout::FigureElement } else { Layout::Full };
-    let mut files = embed::site_files(&package_dir.join("dist"), site, layout)?;
-    for file in &mut files {
-        file.name.insert_str(0, "dist/");
-    }
+    let mut update = Update::new(&package_dir);
+    embed::add_site(&mut update, "dist/", site, layout)?;
+
+    let mut files = Vec::new();
     for &(name, contents) in site.sphinx_extension {
         files.push(NewFile { name: name.to_owned(), contents: contents.into(), is_program: true });
     }
     // Tell Git to track `dist`: the extension needs it, but most Python projects ignore folders of that name.
     files.push(NewFile { name: ".gitignore".into(), contents: b"!dist/\n__pycache__/\n".into(), is_program: false });
-    let mut update = Update::new(&package_dir);
     update.add(files)?;
     update.apply()?;
     output::print_line(package_dir.to_string_lossy())?;

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use monscope_core::lesson::lesson_names;
-use monscope_site::Pack;
+use monscope_site::is_pack;
 
 use crate::error::{Error, Result};
 use crate::output;
@@ -38,7 +38,7 @@ impl NewFile {
 
     fn is_compiled(&self) -> bool {
         let file_name = self.name.rsplit('/').next().unwrap_or_default();
-        file_name.ends_with(".wasm") || Pack::from_file_name(file_name).is_some()
+        file_name.ends_with(".wasm") || is_pack(file_name)
     }
 }
 
@@ -89,6 +89,26 @@ impl<'a> Update<'a> {
         let actions = files.iter().map(|file| planner.plan(file)).collect::<Result<Vec<_>>>()?;
         self.steps.extend(files.into_iter().zip(actions).map(|(file, action)| Step { file, action }));
         Ok(())
+    }
+
+    pub(super) fn path(&self, name: &str) -> PathBuf {
+        self.folder.join(name)
+    }
+
+    /// Returns the contents that a file will have after the update, or `None` if it will not exist.
+    pub(super) fn read(&self, name: &str) -> Result<Option<Cow<'_, [u8]>>> {
+        if let Some(step) = self.steps.iter().find(|step| step.file.name == name)
+            && !step.action.keeps()
+        {
+            return Ok(Some(Cow::Borrowed(&step.file.contents)));
+        }
+
+        let path = self.path(name);
+        if !path.is_file() {
+            return Ok(None);
+        }
+        let contents = fs::read(&path).map_err(|error| Error::cannot_read(&path, error))?;
+        Ok(Some(contents.into()))
     }
 
     /// Writes the files, and reports the user's files that it kept or backed up. Removes none of the user's files.

@@ -1,5 +1,11 @@
-//! Parses and builds lesson URLs. A course is a folder with an index, `lessons.txt`, and a `NAME/lesson.LANG.txt` for
-//! each lesson.
+//! The files of a course: an index, `lessons.txt`, a `NAME/lesson.LANG.txt` for each lesson, and optional `topics.txt`.
+
+use base64::prelude::{BASE64_STANDARD, Engine};
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
+
+/// The characters that would end a string or an inline script. All that are not ASCII are percent-encoded too, because
+/// a browser reads a script in the encoding of its page.
+const ESCAPED_IN_PACK: &AsciiSet = &CONTROLS.add(b'"').add(b'<').add(b'\\');
 
 /// The parts of a lesson's URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,6 +17,11 @@ pub struct LessonPath {
 }
 
 impl LessonPath {
+    /// A lesson of the site's own course, relative to the site's folder.
+    pub fn in_site(name: &str, language: &str) -> Self {
+        Self { course: "course/".to_owned(), name: name.to_owned(), language: language.to_owned() }
+    }
+
     /// Parses `COURSE/NAME/lesson.LANG.txt`. Returns `None` for any other URL.
     pub fn parse(url: &str) -> Option<Self> {
         let (folder, file) = url.rsplit_once('/')?;
@@ -32,6 +43,11 @@ impl LessonPath {
         format!("{}lessons.txt", self.course)
     }
 
+    /// The URL of the course's topics and summaries.
+    pub fn topics_url(&self) -> String {
+        format!("{}topics.txt", self.course)
+    }
+
     /// Another lesson of the same course, in the same language.
     pub fn sibling(&self, name: &str) -> Self {
         Self { name: name.to_owned(), ..self.clone() }
@@ -49,4 +65,15 @@ impl LessonPath {
 /// Returns the lesson names in a course's `lessons.txt`, which has one per line.
 pub fn lesson_names(index_text: &str) -> Vec<String> {
     index_text.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect()
+}
+
+/// Returns the script that gives a course to `www/element/monscope-offline.js`, in a folder on disk or in an exported
+/// web page. `files` has each file's URL, relative to the site's folder, and its contents.
+pub fn pack_course(files: &[(String, impl AsRef<[u8]>)]) -> String {
+    let mut script = String::from("monscopeOffline.packs.course={");
+    for (url, contents) in files {
+        let url = utf8_percent_encode(url, ESCAPED_IN_PACK);
+        script.push_str(&format!("\"{url}\":\"{}\",", BASE64_STANDARD.encode(contents)));
+    }
+    script + "};\n"
 }

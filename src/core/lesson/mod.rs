@@ -24,7 +24,7 @@ use std::collections::BTreeMap;
 
 pub(crate) use answers::with_letter;
 pub use answers::{AnswerLabel, AnswerReport, Verdict, answer_labels};
-pub use course::{LessonPath, lesson_names};
+pub use course::{LessonPath, lesson_names, pack_course};
 pub use hand_in::goal_verdict;
 pub(crate) use hand_in::{HandIn, goal_time, make_actions_ordinary};
 pub use progress::Progress;

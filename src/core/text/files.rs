@@ -31,6 +31,8 @@ phrases! {
     ExportWebPageDebug = "Web page (needs trunk serve --release)",
     ExportWebPageBusy = "Preparing the web page…",
     ExportWebPageFailed = "The web page was not saved, because this file could not be loaded: {error}",
+    ExportWebPageUntranslated = "These translations are missing, so their lessons do not open in those languages: \
+        {files}",
     ExportWebPageAbout = "This file is an interactive simulation of a Ceph monitor election, made with monscope. If \
         it does not start after loading, save it on your computer, and open it in a recent browser with JavaScript \
         enabled. It needs no network connection. On an iPhone or iPad, open it from a website.",

@@ -53,7 +53,8 @@ impl Lang {
     }
 
     /// Returns the language code. Unlike `tag`, this works before the catalog has been fetched.
-    pub(crate) const fn code(self) -> &'static str {
+    #[doc(hidden)]
+    pub const fn code(self) -> &'static str {
         match self {
             Self::En => "en",
             Self::Zh => "zh",

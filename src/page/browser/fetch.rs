@@ -7,6 +7,9 @@ use web_sys::Response;
 
 use super::site::offline_loader;
 
+/// The HTTP statuses of a file that does not exist. Object stores such as S3 respond with 403.
+const MISSING_STATUSES: [u16; 3] = [403, 404, 410];
+
 #[wasm_bindgen]
 extern "C" {
     /// The offline loader or the window, as in `fetchAsset` in `www/element/telling.js`.
@@ -16,24 +19,49 @@ extern "C" {
     fn fetch(this: &Source, url: &str, options: &Object) -> Promise;
 }
 
-/// Fetches `url`, relative to the document. The error names the URL and the HTTP status, if there is one.
-pub(crate) async fn fetch_text(url: &str) -> Result<String, String> {
-    fetch_text_with_cache(url, "default").await
+pub(crate) struct FetchError {
+    /// Names the URL and the HTTP status, if there is one.
+    pub(crate) message: String,
+    /// Whether the file does not exist, as opposed to a failure of the server or the network.
+    pub(crate) is_missing: bool,
 }
 
-/// Like [`fetch_text`], with a value for the `cache` option of `fetch`.
-pub(crate) async fn fetch_text_with_cache(url: &str, cache: &str) -> Result<String, String> {
-    let source: Source = offline_loader().unwrap_or_else(|| global().into()).unchecked_into();
+impl From<FetchError> for String {
+    fn from(error: FetchError) -> Self {
+        error.message
+    }
+}
+
+/// Fetches `url`, relative to the document. The error names the URL and the HTTP status, if there is one.
+pub(crate) async fn fetch_text(url: &str) -> Result<String, String> {
+    Ok(fetch_with_cache(url, "default").await?)
+}
+
+/// Fetches a file that is not HTML, and updates the browser's cached copy of it.
+pub(crate) async fn fetch_latest(url: &str) -> Result<String, FetchError> {
+    let text = fetch_with_cache(url, "no-cache").await?;
+    // Some servers respond with their home page if a file is missing.
+    let is_home_page = text.trim_start().starts_with('<') && !url.ends_with(".svg");
+    if is_home_page { Err(FetchError { message: url.to_owned(), is_missing: true }) } else { Ok(text) }
+}
+
+/// `cache` is a value for that option of `fetch`.
+async fn fetch_with_cache(url: &str, cache: &str) -> Result<String, FetchError> {
+    let loader = offline_loader();
+    // The loader rejects a request for a file that is not packed.
+    let is_missing = loader.is_some();
+    let to_error = |_| FetchError { message: url.to_owned(), is_missing };
+
+    let source: Source = loader.unwrap_or_else(|| global().into()).unchecked_into();
     let options = Object::new();
     let _ = Reflect::set(&options, &"cache".into(), &cache.into());
 
-    let response = JsFuture::from(source.fetch(url, &options)).await.map_err(|_| url.to_owned())?;
-    let response: Response = response.unchecked_into();
+    let response: Response = JsFuture::from(source.fetch(url, &options)).await.map_err(to_error)?.unchecked_into();
     if !response.ok() {
-        return Err(format!("{url}: {} {}", response.status(), response.status_text()));
+        let message = format!("{url}: {} {}", response.status(), response.status_text());
+        return Err(FetchError { message, is_missing: MISSING_STATUSES.contains(&response.status()) });
     }
 
-    let text_promise = response.text().map_err(|_| url.to_owned())?;
-    let text = JsFuture::from(text_promise).await.map_err(|_| url.to_owned())?;
-    text.as_string().ok_or_else(|| url.to_owned())
+    let text = JsFuture::from(response.text().map_err(to_error)?).await.map_err(to_error)?;
+    Ok(text.as_string().unwrap_or_default())
 }

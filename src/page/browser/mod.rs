@@ -17,7 +17,7 @@ pub(super) use dom::{
     SizeObserver, VisibilityObserver, confirm, has_coarse_pointer, listen, local_position, now_ms,
     prefers_reduced_motion, rendered_scale, set_position, use_element, write_to_clipboard,
 };
-pub(super) use fetch::{fetch_text, fetch_text_with_cache};
+pub(super) use fetch::{FetchError, fetch_latest, fetch_text};
 pub(super) use icon::Icon;
 pub(super) use js_value::{from_js, to_js};
 pub(super) use storage::{BrowserBackend, StorageHandle};

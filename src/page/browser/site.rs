@@ -28,6 +28,11 @@ pub(crate) fn exported_page() -> Option<ExportedPage> {
     Some(ExportedPage { start: element.get_attribute("data-start")?, scenario_text, has_lesson })
 }
 
+/// Whether this is an exported web page whose course does not have the lesson at `src`.
+pub(crate) fn lacks_lesson(src: &str) -> bool {
+    is_single_file() && !has_lesson(src)
+}
+
 fn has_lesson(src: &str) -> bool {
     LessonPath::parse(src).is_some() && has_packed_file(src)
 }

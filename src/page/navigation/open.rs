@@ -78,7 +78,9 @@ pub(crate) fn go_home(page: &PageHandle) {
     };
 
     if let Some(path) = url.src.as_deref().and_then(LessonPath::parse) {
-        spawn_local(story::open_lesson(page.clone(), LessonPath { language: page.lang.tag().to_owned(), ..path }));
+        let translation = LessonPath { language: page.lang.tag().to_owned(), ..path.clone() };
+        let path = if site::lacks_lesson(&translation.url()) { path } else { translation };
+        spawn_local(story::open_lesson(page.clone(), path));
     } else if url.names_scenario() || url.opens_practice {
         replace_run(page, &url);
     } else if let Some(mode) = url.mode {

@@ -7,7 +7,7 @@ use monscope_core::text::Phrase;
 use monscope_core::view::narration::task_summary;
 use yew::prelude::*;
 
-use super::{StoryPosition, built_in_src, command_callback, final_score, is_welcome_step};
+use super::{StoryPosition, command_callback, final_score, is_built_in_lesson, is_welcome_step};
 use crate::page::browser::host::scroll_into_view;
 use crate::page::phases::{PhaseSentence, current_caption};
 use crate::page::stage::prose;
@@ -87,7 +87,7 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
     let answered_questions = &position.screen.answers;
     let (verdicts, other_explanations) = match answered_questions[..] {
         // The notes of the built-in lessons name their subject, and leave no room for the question.
-        [question_index] if built_in_src(page).is_some() => render_verdict(page, question_index),
+        [question_index] if is_built_in_lesson(page) => render_verdict(page, question_index),
         _ => {
             let verdicts =
                 answered_questions.iter().map(|question_index| earlier_question_with_verdict(page, *question_index));

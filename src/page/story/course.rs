@@ -10,7 +10,7 @@ use web_sys::{Url, window};
 use yew::prelude::*;
 
 use super::StoryPosition;
-use crate::page::browser::{fetch_text, scripts, site};
+use crate::page::browser::{FetchError, fetch_latest, fetch_text, scripts, site};
 use crate::page::state::{Change, PageHandle};
 use crate::page::widgets::use_loaded;
 
@@ -50,7 +50,7 @@ pub(super) fn lesson_title(path: &LessonPath, scenario: Option<&Scenario>, lang:
     if title.is_empty() { path.name.clone() } else { title.to_owned() }
 }
 
-pub(super) fn current_lesson(page: &PageHandle) -> Option<LessonPath> {
+pub(crate) fn current_lesson(page: &PageHandle) -> Option<LessonPath> {
     LessonPath::parse(&page.run.src()?)
 }
 
@@ -76,14 +76,12 @@ pub(super) fn built_in_path(lang: Lang) -> Option<LessonPath> {
     Some(LessonPath { course, name: String::new(), language: lang.tag().to_owned() })
 }
 
-/// The path of the open lesson in the page's own folder, if it belongs to the built-in course.
-pub(crate) fn built_in_src(page: &PageHandle) -> Option<String> {
-    let lesson = current_lesson(page)?;
-    let built_in_course = built_in_path(page.lang)?.course;
-    if absolute_url(&lesson.course) != absolute_url(&built_in_course) {
-        return None;
+/// Whether the open lesson belongs to the built-in course.
+pub(crate) fn is_built_in_lesson(page: &PageHandle) -> bool {
+    match (current_lesson(page), built_in_path(page.lang)) {
+        (Some(lesson), Some(built_in)) => absolute_url(&lesson.course) == absolute_url(&built_in.course),
+        _ => false,
     }
-    Some(LessonPath { course: "course/".to_owned(), ..lesson }.url())
 }
 
 /// The URL of the standalone page with this lesson.
@@ -96,9 +94,36 @@ pub(super) fn page_url(lesson: &LessonPath, lang: Lang) -> Option<String> {
 }
 
 /// The lessons of the course that `path` belongs to.
-pub(super) async fn fetch_index(path: &LessonPath) -> Result<Vec<LessonPath>, String> {
-    let index_text = fetch_text(&path.index_url()).await?;
+async fn fetch_index(path: &LessonPath) -> Result<Vec<LessonPath>, FetchError> {
+    let index_text = fetch_latest(&path.index_url()).await?;
     Ok(lesson_names(&index_text).iter().map(|name| path.sibling(name)).collect())
+}
+
+/// Fetches the paths of the lessons that Learn lists: those of the open lesson's course, or else of the built-in
+/// course. A site built with a bundler has no built-in course.
+pub(crate) async fn fetch_listed_paths(
+    open_lesson: Option<&LessonPath>,
+    lang: Lang,
+) -> Result<Vec<LessonPath>, String> {
+    if let Some(open_lesson) = open_lesson {
+        match fetch_index(open_lesson).await {
+            Ok(lessons) if lessons.contains(open_lesson) => return Ok(lessons),
+            Err(error) if !error.is_missing => return Err(error.message),
+            _ => {}
+        }
+    }
+
+    let Some(built_in_course) = built_in_path(lang) else { return Ok(Vec::new()) };
+    Ok(fetch_index(&built_in_course).await?)
+}
+
+/// Fetches the `topics.txt` of the course that has `lessons`. The file is optional.
+pub(crate) async fn fetch_topics(lessons: &[LessonPath]) -> Result<String, String> {
+    let Some(lesson) = lessons.first() else { return Ok(String::new()) };
+    match fetch_latest(&lesson.topics_url()).await {
+        Err(error) if error.is_missing => Ok(String::new()),
+        result => Ok(result?),
+    }
 }
 
 pub(super) async fn fetch_lesson(path: &LessonPath, lang: Lang) -> Result<Scenario, String> {

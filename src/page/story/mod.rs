@@ -23,7 +23,9 @@ use crate::page::panels;
 use crate::page::state::{Change, FirstScreen, PageHandle, Tool, View, use_page, use_run};
 use crate::page::widgets::Slider;
 use course::{CoursePosition, use_placement};
-pub(super) use course::{built_in_src, open_lesson, translated_src};
+pub(super) use course::{
+    current_lesson, fetch_listed_paths, fetch_topics, is_built_in_lesson, open_lesson, translated_src,
+};
 pub(super) use list::Course;
 pub(super) use practice::PracticeView;
 pub(super) use presenter::PresenterText;

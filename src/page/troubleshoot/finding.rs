@@ -86,8 +86,7 @@ fn show_button(page: &PageHandle, at: Time) -> Html {
 fn learn_more_links(links: &LearnMore, lang: Lang) -> Option<Html> {
     let app_url = site::app_url()?;
     let story = gallery::find(&links.story)?;
-    let lesson =
-        LessonPath { course: "course/".to_owned(), name: links.lesson.clone(), language: lang.tag().to_owned() };
+    let lesson_url = LessonPath::in_site(&links.lesson, lang.tag()).url();
     let render_link = |url: PageUrl, label: Phrase| {
         let href = app_url.clone() + &PageUrl { lang: Some(lang), ..url }.to_fragment(None);
         html! { <a {href} target="_blank" rel="noopener">{ lang.text(label) }</a> }
@@ -96,8 +95,10 @@ fn learn_more_links(links: &LearnMore, lang: Lang) -> Option<Html> {
     Some(html! {
         <p class={site::is_on_disk().then_some("local-links")}>
             { render_link(PageUrl::for_story(story.slug), Phrase::CaseWatchStory) }
-            { " · " }
-            { render_link(PageUrl { src: Some(lesson.url()), ..PageUrl::default() }, Phrase::CaseTakeLesson) }
+            if !site::lacks_lesson(&lesson_url) {
+                { " · " }
+                { render_link(PageUrl { src: Some(lesson_url), ..PageUrl::default() }, Phrase::CaseTakeLesson) }
+            }
         </p>
     })
 }

@@ -278,7 +278,7 @@ fn completions_cover_the_options() {
         for option in ["until", "no-browser", "lang", "version", "vary", "max-faults"] {
             assert!(script.contains(option), "{shell}: {option}");
         }
-        assert!(!script.contains("write-previews"), "{shell}");
+        assert!(!script.contains("finish-site"), "{shell}");
     }
 }
 

@@ -97,7 +97,7 @@ fn the_input_is_not_overwritten_under_another_name() -> io::Result<()> {
 #[test]
 fn previews_are_written_without_the_page() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
-    assert_eq!(capture(monscope("write-previews").arg(folder.path()).env("MONSCOPE_FIXTURE", "no-page")).status, 0);
+    assert_eq!(capture(monscope("finish-site").arg(folder.path()).env("MONSCOPE_FIXTURE", "no-page")).status, 0);
     let count_files = |name| fs::read_dir(folder.path().join(name)).map(Iterator::count);
     let scenario_count = stdout_of("list").lines().count();
     assert_eq!((count_files("films")?, count_files("stills")?), (scenario_count, 2 * scenario_count));

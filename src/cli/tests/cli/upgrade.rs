@@ -3,11 +3,13 @@
 use std::fs;
 use std::path::PathBuf;
 
+use monscope_core::lesson::pack_course;
 use tempfile::TempDir;
 
 use crate::{STORED_DIR, capture, monscope};
 
 const RECORD: &str = ".monscope-record";
+const COURSE_PACK: &str = "monscope-offline-course.js";
 const LESSON: &str = "course/first/lesson.en.txt";
 
 /// A folder that release 1 of the fixture wrote. Each file that differs between releases contains `release N`.
@@ -89,6 +91,60 @@ fn an_edited_course_stays_and_unchanged_files_are_upgraded() {
             assert_eq!(folder.read(name), format!("release {release}\n"), "{name}");
         }
     }
+    assert!(!folder.has("monscope-backup-1"));
+}
+
+#[test]
+fn the_packed_course_is_the_one_in_the_folder() {
+    for (args, prefix) in [("embed .", ""), ("embed --sphinx .", "dist/")] {
+        let folder = Folder::new(args);
+        let write = |name: &str, contents| folder.write(&format!("{prefix}{name}"), contents);
+        write("course/lessons.txt", "\u{feff}week/第一课\r\nsecond\r\n");
+        write("course/week/第一课/lesson.en.txt", "added");
+        write("course/week/第一课/lesson.zh.txt", "添加");
+        write("course/unlisted/lesson.en.txt", "unlisted");
+        write("course/answers.txt", "no lesson");
+        write(LESSON, "edited");
+
+        for release in [2, 2] {
+            let messages = folder.upgrade(release);
+            let warnings = Vec::from_iter(messages.lines().filter(|line| line.starts_with("warning")));
+            assert!(
+                warnings.len() == 1 && warnings[0].contains("`course/second/lesson.zh.txt` is missing"),
+                "{messages}"
+            );
+
+            let expected_files = [
+                ("course/lessons.txt", "\u{feff}week/第一课\r\nsecond\r\n"),
+                ("course/topics.txt", "release 2\n"),
+                (LESSON, "edited"),
+                ("course/first/lesson.zh.txt", "release 2\n"),
+                ("course/second/lesson.en.txt", "release 2\n"),
+                ("course/unlisted/lesson.en.txt", "unlisted"),
+                ("course/week/第一课/lesson.en.txt", "added"),
+                ("course/week/第一课/lesson.zh.txt", "添加"),
+            ];
+            let script = folder.read(&format!("{prefix}{COURSE_PACK}"));
+            assert_eq!(script, pack_course(&expected_files.map(|(url, text)| (url.to_owned(), text))));
+            assert!(script.is_ascii());
+        }
+        assert!(!folder.has("monscope-backup-1"));
+    }
+}
+
+#[test]
+fn a_kept_edit_is_packed_for_pages_on_disk() {
+    let folder = Folder::new("embed .");
+    let read_packs = || ["monscope-offline-app.js", "monscope-offline-figure.js"].map(|name| folder.read(name));
+    let original_packs = read_packs();
+
+    folder.write("words.zh.txt", "edited");
+    folder.upgrade(1);
+    assert!(read_packs().iter().all(|pack| !original_packs.contains(pack)));
+
+    folder.remove("words.zh.txt");
+    folder.upgrade(1);
+    assert_eq!(read_packs(), original_packs);
     assert!(!folder.has("monscope-backup-1"));
 }
 
@@ -217,8 +273,10 @@ fn either_version_of_an_interrupted_upgrade_is_replaced() {
     let folder = Folder::new("embed .");
     folder.write(RECORD, &read_stored("bd42ae52-interrupted.txt"));
     folder.write("course/topics.txt", "release 2\n");
-    // This script bundles the fixture's files, whose list has changed since the record was stored.
-    folder.remove("monscope-offline-figure.js");
+    // These scripts bundle the fixture's files, whose lists have changed since the record was stored.
+    for name in ["monscope-offline-figure.js", "monscope-offline-app.js", COURSE_PACK] {
+        folder.remove(name);
+    }
 
     assert!(!folder.upgrade(3).contains("kept"));
     assert_eq!([folder.read(LESSON), folder.read("course/topics.txt")], ["release 3\n"; 2]);

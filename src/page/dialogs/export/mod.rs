@@ -1,6 +1,7 @@
 //! Exports the run as an image, an animation, slides, a trace or a scenario.
 
 mod animation;
+mod course;
 mod file;
 mod guard;
 mod print;

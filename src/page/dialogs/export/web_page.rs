@@ -1,6 +1,7 @@
-//! Exports the application and the current lesson or run as one HTML file.
+//! Exports the application, the course and the current lesson or run as one HTML file.
 
 use js_sys::encode_uri_component;
+use monscope_core::lesson::LessonPath;
 use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::share::{Opening, Shared};
@@ -9,8 +10,9 @@ use monscope_core::view::caption::{scenario_name, title};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::course::Course;
 use super::file;
-use crate::page::browser::{fetch_text_with_cache, site};
+use crate::page::browser::{fetch_latest, site};
 use crate::page::dialogs::share;
 use crate::page::navigation::current_mode;
 use crate::page::state::{Change, Notice, PageHandle, View};
@@ -32,7 +34,7 @@ pub(super) fn button(page: &PageHandle) -> Html {
     }
 }
 
-/// What one file has besides the application.
+/// What one file has besides the application and the course.
 #[derive(Default)]
 struct Content {
     title: String,
@@ -40,6 +42,8 @@ struct Content {
     scenario: String,
     /// The URL with which the file opens.
     start: PageUrl,
+    /// Whether `scenario` is a story or lesson that opens at its first step.
+    is_whole_story: bool,
     omissions: Vec<LocalizedText>,
 }
 
@@ -51,13 +55,13 @@ pub(crate) fn save_web_page(page: &PageHandle) {
     page.dispatch(Change::CloseMenu);
     page.dispatch(Change::CloseDialog);
     page.notify(false, page.lang.plain(Phrase::ExportWebPageBusy));
-    spawn_local(download(page.clone(), content));
+    spawn_local(download(page.clone(), content, story::current_lesson(page)));
 }
 
 /// Builds and downloads the file, and reports the outcome in a notification.
-async fn download(page: PageHandle, content: Content) {
+async fn download(page: PageHandle, mut content: Content, open_lesson: Option<LessonPath>) {
     let lang = page.lang;
-    let html = match render(&content, lang).await {
+    let html = match build(&mut content, open_lesson.as_ref(), lang).await {
         Ok(html) => html,
         Err(error) => {
             page.notify(true, Phrase::ExportWebPageFailed.with("error", error).line(lang));
@@ -101,18 +105,19 @@ fn run_content(page: &PageHandle) -> Content {
     };
 
     let shared = share::shared(page, opening);
+    let is_whole_story = shared.scenario.has_steps() && shared.moment.is_none();
     Content {
         title: title(&shared.scenario, page.lang).to_owned(),
         file_stem: scenario_name(&shared.scenario, page.lang),
-        start: start_url(page, &shared),
+        start: start_url(page, &shared, is_whole_story),
+        is_whole_story,
         scenario: shared.text,
         omissions: shared.omissions,
     }
 }
 
 /// Returns the URL with which the file opens `shared`.
-fn start_url(page: &PageHandle, shared: &Shared) -> PageUrl {
-    let is_whole_story = shared.scenario.has_steps() && shared.moment.is_none();
+fn start_url(page: &PageHandle, shared: &Shared, is_whole_story: bool) -> PageUrl {
     let mut url = if let Some(practice_url) = share::practice_url(page) {
         practice_url
     } else if page.view == View::Troubleshoot {
@@ -125,9 +130,7 @@ fn start_url(page: &PageHandle, shared: &Shared) -> PageUrl {
 
     // The file contains the scenario, so the URL refers to it instead of repeating its text.
     if url.text.is_some() {
-        // A lesson of the course keeps its path, and so its translations and its place in the course.
-        let course_src = if is_whole_story { story::built_in_src(page) } else { None };
-        url.src = Some(course_src.unwrap_or_else(|| SCENARIO_FILE.to_owned()));
+        url.src = Some(SCENARIO_FILE.to_owned());
         url.text = None;
     }
 
@@ -139,8 +142,26 @@ fn start_url(page: &PageHandle, shared: &Shared) -> PageUrl {
     url
 }
 
-/// Returns the HTML of the file, or an error if one of the application's files could not be fetched.
-async fn render(Content { title, scenario, start, .. }: &Content, lang: Lang) -> Result<String, String> {
+/// Fetches the course and completes `content`. Returns the HTML, or an error that names a file that it could not load.
+async fn build(content: &mut Content, open_lesson: Option<&LessonPath>, lang: Lang) -> Result<String, String> {
+    let course = Course::fetch(open_lesson, lang).await?;
+    content.omissions.extend(course.omission());
+
+    // A lesson of the course keeps its path, and so its translations and its place in the course.
+    if content.is_whole_story
+        && content.start.src.is_some()
+        && let Some(url) = open_lesson.and_then(|lesson| course.exported_url(lesson))
+    {
+        content.start.src = Some(url);
+    }
+    render(content, &course, lang).await
+}
+
+async fn render(
+    Content { title, scenario, start, .. }: &Content,
+    course: &Course,
+    lang: Lang,
+) -> Result<String, String> {
     let pack = fetch_asset("monscope-offline-app.js").await?;
     let loader = fetch_asset("monscope-offline.js").await?;
     let style = fetch_asset("page.css").await?;
@@ -160,6 +181,7 @@ async fn render(Content { title, scenario, start, .. }: &Content, lang: Lang) ->
         about = lang.text(Phrase::ExportWebPageAbout),
         licenses_label = lang.text(Phrase::ExportWebPageLicenses),
         licenses = Vec::from_iter(licenses.lines().map(escape_xml)).join("\n"),
+        course = course.to_script(),
         pack = pack,
     ))
 }
@@ -167,8 +189,5 @@ async fn render(Content { title, scenario, start, .. }: &Content, lang: Lang) ->
 async fn fetch_asset(name: &str) -> Result<String, String> {
     let url = site::asset_prefix().unwrap_or_default() + name;
     // A cached copy could be from an earlier release, which may not understand the scenario.
-    let text = fetch_text_with_cache(&url, "no-cache").await?;
-    // Some servers respond with their home page if a file is missing.
-    let is_home_page = text.trim_start().starts_with('<') && !name.ends_with(".svg");
-    if is_home_page { Err(url) } else { Ok(text) }
+    Ok(fetch_latest(&url).await?)
 }

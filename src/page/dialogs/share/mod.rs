@@ -39,7 +39,7 @@ pub(crate) fn shared(page: &PageHandle, opening: Opening) -> Shared {
 
 /// Calls `read` with what the user has on screen.
 pub(super) fn with_sender<T>(page: &PageHandle, read: impl Fn(&Sender<'_>) -> T) -> T {
-    let is_course_lesson = story::built_in_src(page).is_some();
+    let is_course_lesson = story::is_built_in_lesson(page);
     page.run.story().with_lesson(|lesson, player| {
         let read_with = |draft: Option<&Draft>| read(&Sender { player, lesson, draft, is_course_lesson });
         let read_draft = |draft: &Draft| read_with(Some(draft));

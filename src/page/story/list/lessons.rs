@@ -9,7 +9,6 @@ use monscope_core::text::Lang;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::page::browser::fetch_text;
 use crate::page::state::PageHandle;
 use crate::page::story::course;
 
@@ -42,15 +41,11 @@ async fn load_lessons(
     state: Rc<RefCell<LessonList>>,
     redraw: UseForceUpdateHandle,
 ) {
-    let (paths, error) = match fetch_paths(open_lesson, lang).await {
+    let (paths, error) = match course::fetch_listed_paths(open_lesson.as_ref(), lang).await {
         Ok(paths) => (paths, None),
         Err(error) => (Vec::new(), Some(error)),
     };
-    let topics_text = match paths.first() {
-        // This file is optional.
-        Some(path) => fetch_text(&format!("{}topics.txt", path.course)).await.unwrap_or_default(),
-        None => String::new(),
-    };
+    let topics_text = course::fetch_topics(&paths).await.unwrap_or_default();
 
     state.replace(LessonList {
         is_loading: false,
@@ -70,18 +65,4 @@ async fn load_lessons(
             redraw.force_update();
         });
     }
-}
-
-/// Fetches the lesson paths of the open lesson's course, or else of the built-in course. A site built with a bundler
-/// has no built-in course.
-async fn fetch_paths(open_lesson: Option<LessonPath>, lang: Lang) -> Result<Vec<LessonPath>, String> {
-    if let Some(open_lesson) = open_lesson
-        && let Ok(lessons) = course::fetch_index(&open_lesson).await
-        && lessons.contains(&open_lesson)
-    {
-        return Ok(lessons);
-    }
-
-    let Some(built_in_course) = course::built_in_path(lang) else { return Ok(Vec::new()) };
-    course::fetch_index(&built_in_course).await
 }
