@@ -143,3 +143,23 @@ test("an export fails if a file of the course cannot be loaded, and names that f
       await page.page.unroute(`**/course/${name}`);
     }
   }));
+
+test("a lesson with an error blocks the export of the course and of that lesson, but not of a student's run", () =>
+  withPage(CALM, async (page) => {
+    const name = "03-the-leader-dies/lesson.en.txt";
+    await serveCourse(page, "course", { [name]: `${LESSON}ask 70s "Make mon.a lead." "leeder a"*\n` });
+    const error = page.page.getByRole("alert").filter({ hasText: `${name}: line 21` }).filter({ hasText: "leader?" });
+
+    await page.open("?mode=learn");
+    await page.export("Web page");
+    await error.waitFor();
+
+    await page.open("?mode=learn");
+    await page.region.getByRole("link", { name: /Lesson 3\b/ }).click();
+    await page.region.getByText("Its host is overloaded.").first().waitFor();
+    await page.export("Web page");
+    await error.waitFor();
+
+    await page.mode("Sandbox").click();
+    await download(page);
+  }));

@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use monscope_core::lesson::{LessonPath, lesson_names, pack_course};
+use monscope_core::share::file_errors;
 use monscope_core::text::Lang;
+use monscope_diagnosis::files::document_text;
 use monscope_site::Pack;
 
 use super::update::Update;
@@ -32,7 +34,7 @@ impl UpdatedSite<'_> {
         pack.render(&files).map_err(|error| Error::new(error.to_string()))
     }
 
-    /// Packs the course, and warns about the files that Learn will miss.
+    /// Packs the course, and warns about the files that Learn will miss, and the errors in edited lessons.
     pub(super) fn render_course(&self) -> Result<String> {
         let course = LessonPath::in_site("", "");
         let index = self.read(&course.index_url())?.unwrap_or_default();
@@ -56,7 +58,20 @@ impl UpdatedSite<'_> {
                 output::help("add the file or remove the lesson from the list, then run this command again");
             }
         }
+        for (url, contents) in &files {
+            self.warn_about_errors(url, contents);
+        }
         Ok(pack_course(&files))
+    }
+
+    fn warn_about_errors(&self, url: &str, contents: &[u8]) {
+        let is_built_in = self.release_files.iter().any(|(name, built_in)| *name == url && **built_in == *contents);
+        if is_built_in || LessonPath::parse(url).is_none() {
+            return;
+        }
+        for error in file_errors(&document_text(contents)) {
+            output::warn(format!("{url}: {error}"));
+        }
     }
 
     /// Returns the names of this release's lessons, and of everything else in the course's folder.

@@ -3,8 +3,10 @@
 use super::Sender;
 use crate::editor::Draft;
 use crate::input::read;
+use crate::input::source_errors::source_errors;
 use crate::lint::{AuthorMistake, Linter};
 use crate::scenario::Scenario;
+use crate::scenario::syntax::DocError;
 use crate::text::LocalizedText;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,7 +37,15 @@ impl Sender<'_> {
             return Vec::new();
         }
 
-        source.map_or_default(|source| source_errors(source, self.player.scenario()))
+        source.map_or_default(|source| opened_text_errors(source, self.player.scenario()))
+    }
+}
+
+/// Returns the errors of a scenario file, such as a lesson of a course.
+pub fn file_errors(text: &str) -> Vec<DocError> {
+    match read(text) {
+        Ok(scenario) => Linter::new(text, &scenario).export_errors().iter().map(AuthorMistake::to_error).collect(),
+        Err(error) => source_errors(text, error).into_iter().map(|source_error| source_error.error).collect(),
     }
 }
 
@@ -65,7 +75,7 @@ fn all_errors(draft: &Draft) -> Vec<ExportError> {
 }
 
 /// Returns the errors of `source`, unless the page has since loaded another run or changed the settings.
-fn source_errors(source: &str, run: &Scenario) -> Vec<ExportError> {
+fn opened_text_errors(source: &str, run: &Scenario) -> Vec<ExportError> {
     let Ok(scenario) = read(source) else { return Vec::new() };
     if (Scenario { seed: run.seed, overlays: run.overlays, ..scenario.clone() }) != *run {
         return Vec::new();

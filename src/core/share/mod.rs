@@ -2,7 +2,7 @@
 
 mod errors;
 
-pub use errors::ExportError;
+pub use errors::{ExportError, file_errors};
 
 use crate::editor::Draft;
 use crate::figure::spec::{FigureSpec, without_secrets};

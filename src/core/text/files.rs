@@ -31,6 +31,7 @@ phrases! {
     ExportWebPageDebug = "Web page (needs trunk serve --release)",
     ExportWebPageBusy = "Preparing the web page…",
     ExportWebPageFailed = "The web page was not saved, because this file could not be loaded: {error}",
+    ExportWebPageErrors = "The web page was not saved, because the course has errors. Fix them, and then export again.",
     ExportWebPageUntranslated = "These translations are missing, so their lessons do not open in those languages: \
         {files}",
     ExportWebPageAbout = "This file is an interactive simulation of a Ceph monitor election, made with monscope. If \

@@ -100,29 +100,30 @@ fn the_packed_course_is_the_one_in_the_folder() {
         let folder = Folder::new(args);
         let write = |name: &str, contents| folder.write(&format!("{prefix}{name}"), contents);
         write("course/lessons.txt", "\u{feff}week/第一课\r\nsecond\r\n");
-        write("course/week/第一课/lesson.en.txt", "added");
-        write("course/week/第一课/lesson.zh.txt", "添加");
-        write("course/unlisted/lesson.en.txt", "unlisted");
+        write("course/week/第一课/lesson.en.txt", "monitors 1");
+        write("course/week/第一课/lesson.zh.txt", "monitors 2 # 添加");
+        write("course/unlisted/lesson.en.txt", "monitors 3\nat 9s resume a");
         write("course/answers.txt", "no lesson");
-        write(LESSON, "edited");
+        write(LESSON, "monitors 5");
 
         for release in [2, 2] {
             let messages = folder.upgrade(release);
             let warnings = Vec::from_iter(messages.lines().filter(|line| line.starts_with("warning")));
             assert!(
-                warnings.len() == 1 && warnings[0].contains("`course/second/lesson.zh.txt` is missing"),
+                matches!(warnings[..], [missing, error] if missing.contains("`course/second/lesson.zh.txt` is missing")
+                    && error.contains("course/unlisted/lesson.en.txt: line 2, column 1: The action")),
                 "{messages}"
             );
 
             let expected_files = [
                 ("course/lessons.txt", "\u{feff}week/第一课\r\nsecond\r\n"),
                 ("course/topics.txt", "release 2\n"),
-                (LESSON, "edited"),
+                (LESSON, "monitors 5"),
                 ("course/first/lesson.zh.txt", "release 2\n"),
                 ("course/second/lesson.en.txt", "release 2\n"),
-                ("course/unlisted/lesson.en.txt", "unlisted"),
-                ("course/week/第一课/lesson.en.txt", "added"),
-                ("course/week/第一课/lesson.zh.txt", "添加"),
+                ("course/unlisted/lesson.en.txt", "monitors 3\nat 9s resume a"),
+                ("course/week/第一课/lesson.en.txt", "monitors 1"),
+                ("course/week/第一课/lesson.zh.txt", "monitors 2 # 添加"),
             ];
             let script = folder.read(&format!("{prefix}{COURSE_PACK}"));
             assert_eq!(script, pack_course(&expected_files.map(|(url, text)| (url.to_owned(), text))));

@@ -2,8 +2,10 @@
 
 use futures::future::join_all;
 use monscope_core::lesson::{LessonPath, pack_course};
+use monscope_core::share::file_errors;
 use monscope_core::text::{Lang, LocalizedText, Phrase};
 
+use super::file;
 use crate::page::browser::{FetchError, fetch_latest, scripts};
 use crate::page::story;
 
@@ -52,6 +54,19 @@ impl Course {
     /// Returns the URL that a lesson has in the exported page, or `None` if it is not part of the course.
     pub(super) fn exported_url(&self, lesson: &LessonPath) -> Option<String> {
         self.listed_paths.contains(lesson).then(|| url_in_export(lesson))
+    }
+
+    /// Returns a sentence for each error in the selected lessons.
+    pub(super) async fn errors(&self, is_selected: impl Fn(&LessonPath) -> bool, lang: Lang) -> Vec<LocalizedText> {
+        let mut errors = Vec::new();
+        for LessonFile { path, text } in self.files.iter().filter(|file| is_selected(&file.path)) {
+            for error in file_errors(text) {
+                errors.push(Phrase::DocAt.with("place", path.url()).with("what", error.text(lang)));
+            }
+            // Each lesson is simulated, so let the page respond in between.
+            file::sleep(0).await;
+        }
+        errors
     }
 
     /// Returns a sentence that names the missing translations, if there are any.

@@ -12,7 +12,7 @@ use crate::page::state::{Change, PageHandle, View, use_page};
 use crate::page::widgets::{Modal, with_code};
 
 /// The editor lists the others.
-const MAX_LISTED_ERRORS: usize = 10;
+pub(super) const MAX_LISTED_ERRORS: usize = 10;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct GuardProps {

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::course::Course;
 use super::file;
+use super::guard::MAX_LISTED_ERRORS;
 use crate::page::browser::{fetch_latest, site};
 use crate::page::dialogs::share;
 use crate::page::navigation::current_mode;
@@ -44,6 +45,8 @@ struct Content {
     start: PageUrl,
     /// Whether `scenario` is a story or lesson that opens at its first step.
     is_whole_story: bool,
+    /// Whether the file opens on the Learn list.
+    is_whole_course: bool,
     omissions: Vec<LocalizedText>,
 }
 
@@ -63,8 +66,9 @@ async fn download(page: PageHandle, mut content: Content, open_lesson: Option<Le
     let lang = page.lang;
     let html = match build(&mut content, open_lesson.as_ref(), lang).await {
         Ok(html) => html,
-        Err(error) => {
-            page.notify(true, Phrase::ExportWebPageFailed.with("error", error).line(lang));
+        Err(sentences) => {
+            let lines = sentences.iter().map(|sentence| sentence.line(lang)).collect();
+            page.dispatch(Change::Notice(Some(Notice { is_error: true, lines })));
             return;
         }
     };
@@ -85,7 +89,8 @@ fn current_content(page: &PageHandle) -> Content {
         // The run behind the Learn list stays out of the file, because the user cannot see what it is.
         Some(start) => {
             let title = page.lang.owned(current_mode(page).label());
-            Content { title, file_stem: "monscope".to_owned(), start, ..Content::default() }
+            let is_whole_course = page.view == View::Lessons;
+            Content { title, file_stem: "monscope".to_owned(), start, is_whole_course, ..Content::default() }
         }
         None => run_content(page),
     };
@@ -111,6 +116,7 @@ fn run_content(page: &PageHandle) -> Content {
         file_stem: scenario_name(&shared.scenario, page.lang),
         start: start_url(page, &shared, is_whole_story),
         is_whole_story,
+        is_whole_course: false,
         scenario: shared.text,
         omissions: shared.omissions,
     }
@@ -142,19 +148,34 @@ fn start_url(page: &PageHandle, shared: &Shared, is_whole_story: bool) -> PageUr
     url
 }
 
-/// Fetches the course and completes `content`. Returns the HTML, or an error that names a file that it could not load.
-async fn build(content: &mut Content, open_lesson: Option<&LessonPath>, lang: Lang) -> Result<String, String> {
-    let course = Course::fetch(open_lesson, lang).await?;
+/// Fetches the course and completes `content`. Returns the HTML, or the sentences that say why there is none.
+async fn build(
+    content: &mut Content,
+    open_lesson: Option<&LessonPath>,
+    lang: Lang,
+) -> Result<String, Vec<LocalizedText>> {
+    let explain_failure = |error: String| vec![Phrase::ExportWebPageFailed.with("error", error)];
+    let course = Course::fetch(open_lesson, lang).await.map_err(explain_failure)?;
     content.omissions.extend(course.omission());
 
+    // Check only what is being handed out. A mistake in another lesson must not keep a student from exporting a run.
+    let handed_out_lesson = if content.is_whole_story { open_lesson } else { None };
+    let is_handed_out = |lesson: &LessonPath| {
+        content.is_whole_course || handed_out_lesson.is_some_and(|open_lesson| open_lesson.name == lesson.name)
+    };
+    let errors = course.errors(is_handed_out, lang).await;
+    if !errors.is_empty() {
+        let listed_errors = errors.into_iter().take(MAX_LISTED_ERRORS);
+        return Err([Phrase::ExportWebPageErrors.into()].into_iter().chain(listed_errors).collect());
+    }
+
     // A lesson of the course keeps its path, and so its translations and its place in the course.
-    if content.is_whole_story
-        && content.start.src.is_some()
-        && let Some(url) = open_lesson.and_then(|lesson| course.exported_url(lesson))
+    if content.start.src.is_some()
+        && let Some(url) = handed_out_lesson.and_then(|lesson| course.exported_url(lesson))
     {
         content.start.src = Some(url);
     }
-    render(content, &course, lang).await
+    render(content, &course, lang).await.map_err(explain_failure)
 }
 
 async fn render(
