@@ -5,7 +5,7 @@ use super::simulation::Simulation;
 use crate::mon::{MonId, RankSet, Span, State, Time};
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::forecast::{Forecast, quiet_period};
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, Scripted};
 use crate::sim::World;
 
 /// How long a quorum of all running monitors must last for startup to be complete.
@@ -45,11 +45,21 @@ pub(super) struct RecoveryRun {
 
 impl RecoveryRun {
     pub(crate) fn new(world: World) -> Self {
-        Self {
-            quorum: Quorum::from_world(&world),
-            quorum_changed_at: world.now(),
-            forecast: Forecast::without_evidence(world, MAX_EVENTS_PER_RUN as usize),
-        }
+        let now = world.now();
+        Self::resume(world, Vec::new(), now, now)
+    }
+
+    /// Continues an episode that began at `start`, and whose quorum last changed at `changed_at`. `repetitions` are its
+    /// periodic actions that are still to come.
+    pub(crate) fn resume(world: World, repetitions: Vec<Scripted>, start: Time, changed_at: Time) -> Self {
+        let quorum = Quorum::from_world(&world);
+        let mut forecast = Forecast::without_evidence(world, repetitions, MAX_EVENTS_PER_RUN as usize);
+        forecast.backdate(start, changed_at);
+        Self { forecast, quorum, quorum_changed_at: changed_at }
+    }
+
+    pub(crate) fn has_recurring_faults(&self) -> bool {
+        self.forecast.has_recurring_faults()
     }
 
     pub(crate) const fn world(&self) -> &World {

@@ -38,8 +38,8 @@ phrases! {
     CliSweepP95 = "p95",
     CliSweepMax = "max",
     CliSweepSummary = "median {median}, p95 {high}, max {max}",
-    CliSweepLegend = "During an outage, map updates are blocked. An unrecovered run ends in one. Startup is not \
-        counted.",
+    CliSweepLegend = "During an outage, map updates are blocked. An unrecovered run ends without one lasting \
+        quorum. Startup is not counted.",
     CliFindIgnored = "the search starts at the first full quorum; later actions in the scenario are ignored: {n}",
     CliFindFound = "found in run {run}; the goal holds at {at} s. Faults needed: {faults}",
     CliFindNoFaults = "the goal holds at {at} s without any fault",

@@ -45,8 +45,8 @@ phrases! {
     FindLeftOut = "A quorum that leaves out a running monitor",
     ExperimentOverridden = "The action `{action}` overrides `{option}`, so the setting has no effect from then on.",
     SweepFirstRunOnly = "Only the first run of the comparison is measured; `compare` lines are ignored.",
-    SweepCutOff = "{n} of {runs} runs ended before an outage was over, or before a delayed action. Their outages are \
-        lower bounds. To see whether these runs recover, use a later end time.",
+    SweepCutOff = "{n} of {runs} runs ended before the cluster had settled, or before a delayed action. Their outages \
+        are lower bounds. To see whether these runs recover, use a later end time.",
     SweepEarlyFault = "In {n} of {runs} runs, the first fault occurs during startup, so its outage cannot be measured \
         separately. Move the fault to a later time.",
     SweepNoDifference = "`{option}` had no effect on the results: all its values gave the same measurements.",

@@ -26,8 +26,7 @@ phrases! {
     CompareSeveralLeaders = "More than one leader is working with “{one}”, but not with “{other}”.",
     CompareConflict = "There is a conflicting commit with “{one}”, but not with “{other}”.",
     CompareSmallerQuorum = "The quorum is smaller with “{one}” than with “{other}”.",
-    SweepSeveralLeaders = "{n} of {runs} runs end with more than one working leader. The table shows only the \
-        first leader of each run.",
+    SweepSeveralLeaders = "{n} of {runs} runs end with more than one working leader. They count as unrecovered.",
     PracticeNeedsRules = "Practice asks about Ceph's decisions, so it is available only with every election rule \
         on.",
     LearnRules = "Why these rules?",

@@ -3,6 +3,7 @@
 mod caveats;
 mod compare;
 mod conditions;
+mod recovery;
 mod search;
 mod sweep;
 

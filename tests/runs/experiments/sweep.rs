@@ -1,5 +1,6 @@
 use monscope_core::experiment::{Outcome, Quantiles, Sweep, SweepSpec, Tally, shorter_lease};
 use monscope_core::mon::Edition;
+use monscope_core::player::episodes::Episodes;
 use monscope_core::scenario::gallery;
 use monscope_core::sim::Session;
 use monscope_core::text::Lang;
@@ -41,10 +42,17 @@ fn every_run_replays_as_a_scenario_with_the_measured_outcome() {
         let sweep = plan(&entry.scenario(), &spec(&["mon_lease=4s"], 2));
         let (tally, saved) = (sweep.measure(0, 1..2).expect("no limit is exceeded"), sweep.scenario(0, 1));
         assert!(saved.notes.is_empty() && saved.expects.is_empty() && saved.compare.is_empty());
-        let outcome = Outcome::of(replay(&saved, sweep.until()).world());
+        let player = replay(&saved, sweep.until());
+        let outcome = Outcome::of(player.world());
         assert_eq!(blocked(&tally).max, (outcome.longest_blocked.0 + 500) / 1_000, "{}", entry.slug);
         assert_eq!(tally.elections.quantiles().map(|it| it.max), Some(outcome.elections.into()), "{}", entry.slug);
-        assert_eq!(tally.leaders().next().map(|(leader, _)| leader), outcome.leader, "{}", entry.slug);
+        let has_stuck_episode = {
+            let mut episodes = Episodes::default();
+            episodes.complete(&player, 0);
+            episodes.current(&player).is_some_and(|episode| episode.outcome().is_stuck())
+        };
+        let leader = if has_stuck_episode { None } else { outcome.leader };
+        assert_eq!(tally.leaders().next().map(|(leader, _)| leader), leader, "{}", entry.slug);
     }
 }
 

@@ -3,6 +3,7 @@
 mod axis;
 mod caveats;
 mod end;
+mod recovery;
 mod tally;
 
 use std::ops::Range;
@@ -20,6 +21,7 @@ use crate::scenario::{Change, Scenario, Scripted};
 use crate::sim::{Action, Cluster, RandomStream};
 use crate::text::{LocalizedText, Phrase};
 use axis::{Axis, Combination};
+use recovery::LastEpisode;
 
 /// Maximum number of settings that one sweep can vary.
 const MAX_AXES: usize = 2;
@@ -189,6 +191,7 @@ impl Sweep {
             cluster.seed = variant.seed(run_index);
             let script = variant.delayed_script(run_index);
             let first_fault_at = first_fault_time(&script);
+            let mut last_episode = LastEpisode::new(&script, self.until);
             let mut simulation = Simulation::new(&cluster, script);
 
             // Stop just before the first fault, to see whether the cluster is still starting.
@@ -198,15 +201,16 @@ impl Sweep {
                 simulation.advance_to(at.just_before());
                 tally.early_faults += u32::from(simulation.world.is_starting());
             }
-            simulation.advance_to(self.until);
+            last_episode.simulate(&mut simulation, self.until);
             if simulation.has_reached_limit() {
                 return Err(Phrase::SweepRunTooLarge.into());
             }
 
             tally.several_leaders += u32::from(simulation.world.serving_leaders().count() > 1);
             let outcome = Outcome::of(&simulation.world);
-            let is_cut_off = outcome.leader.is_none() || variant.delays_action_past(run_index, self.until);
-            tally.add(run_index, outcome, is_cut_off);
+            let verdict = last_episode.judge(simulation.world);
+            let is_cut_off = verdict.has_later_outage || variant.delays_action_past(run_index, self.until);
+            tally.add(run_index, Outcome { leader: verdict.leader, ..outcome }, is_cut_off);
         }
         Ok(tally)
     }

@@ -15,11 +15,11 @@ pub struct Tally {
     /// The longest period with map updates blocked in each run, in milliseconds.
     pub unwritable_ms: Distribution,
     pub elections: Distribution,
-    /// For each monitor id, the number of runs that end with that monitor as leader.
+    /// For each monitor id, the number of runs that recover with that monitor as leader.
     leaders: BTreeMap<u8, u32>,
     /// The number of runs whose first fault occurred while the cluster was still starting.
     pub(in crate::experiment) early_faults: u32,
-    /// The number of runs that end with more than one working leader. `leaders` counts only the first of them.
+    /// The number of runs that end with more than one working leader.
     pub(super) several_leaders: u32,
 }
 
@@ -53,7 +53,7 @@ impl Tally {
         self.leaders.iter().map(|(leader, count)| (MonId(*leader), *count))
     }
 
-    /// The number of runs that end with map updates blocked.
+    /// The number of runs that do not end with one lasting quorum.
     pub fn unrecovered(&self) -> u32 {
         self.runs - self.leaders.values().sum::<u32>()
     }

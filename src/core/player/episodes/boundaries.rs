@@ -3,6 +3,8 @@
 //! Simultaneous actions share an episode, as do actions during an outage that the monitors have not detected yet, and
 //! the intermediate repetitions of a frequent action.
 
+use std::ops::Range;
+
 use super::conclusion::Outcome;
 use super::forecast::{longest_timeout, quiet_period};
 use super::{Entry, Episodes};
@@ -195,6 +197,17 @@ fn is_folded(script: &[Scripted], index: usize) -> bool {
     let mut later_entries = script.iter().enumerate().skip(index + 1).take(MAX_REPETITION_DISTANCE);
     let next_by_author = later_entries.find(|(_, entry)| entry.by == By::Author);
     next_by_author.is_some_and(|(next_index, _)| is_repetition(script, next_index))
+}
+
+/// Returns the index of an action or, if it is folded, the indices of all the repetitions that share its episode.
+pub(crate) fn folded_range(script: &[Scripted], index: usize) -> Range<usize> {
+    if !is_folded(script, index) {
+        return index..index + 1;
+    }
+
+    let earlier_count = (0..index).rev().take_while(|other| is_folded(script, *other)).count();
+    let later_count = (index + 1..).take_while(|other| is_folded(script, *other)).count();
+    index - earlier_count..index + 1 + later_count
 }
 
 /// Removes the actions after an episode from `script`, except for the repetitions that continue it.

@@ -9,12 +9,13 @@ use super::MonSet;
 use super::boundaries::MAX_REPETITION_DISTANCE;
 use super::conclusion::Outcome;
 use super::fault::Fault;
+use super::observer::is_cut_off;
 use super::sync_loops::{has_undecided_sync, sync_loops_evident_at};
 use crate::mon::paxos::Phase as PaxosPhase;
 use crate::mon::{Branch, Kind, MonId, Monitor, Span, State, Strategy, Time, Timer};
 use crate::player::Player;
 use crate::player::script::Timeline;
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, Scripted};
 use crate::sim::{Action, Event, EventKind, Trace, World, all_links};
 
 /// The number of simulation steps after which the outcome is left undecided.
@@ -93,6 +94,14 @@ fn has_delayed_timer(world: &World, timeout: Span) -> bool {
 fn has_full_quorum(world: &World, leader: MonId) -> bool {
     let is_voter = |mon: &MonId| world.is_running(*mon) && world.monitor(*mon).elector.participating();
     world.by_addr().filter(is_voter).count() == world.monitor(leader).quorum.len()
+}
+
+/// Returns whether the running monitors outside the quorum of `leader` can neither reach it nor form their own.
+fn is_quorum_isolated(world: &World, leader: MonId) -> bool {
+    let leader = world.monitor(leader);
+    let members: MonSet = world.resolve_ranks(leader, leader.quorum);
+    let outsiders: MonSet = world.by_addr().filter(|mon| world.is_running(*mon) && !members.contains(*mon)).collect();
+    outsiders.iter().all(|mon| is_cut_off(mon, members, world) && outsiders.len() < world.monitor(mon).votes_needed())
 }
 
 /// Returns whether there is no leader, and no running monitor still considers itself in quorum.
@@ -175,6 +184,7 @@ pub(super) struct Evidence {
 pub(crate) struct Forecast {
     pub(crate) run: Player,
     pub(super) evidence: Evidence,
+    collects_evidence: bool,
     /// Whether chance can change the outcome later.
     pub(crate) is_random: bool,
     step_count: usize,
@@ -210,6 +220,7 @@ impl Forecast {
         let empty_sets = vec![MonSet::EMPTY; world.monitors().len()];
         Self {
             evidence: Evidence { disrupted: empty_sets.clone(), voters: empty_sets, ..Evidence::default() },
+            collects_evidence: true,
             is_random: world.faults().iter().any(Fault::is_random),
             step_count: 0,
             max_steps: MAX_STEPS,
@@ -234,9 +245,18 @@ impl Forecast {
     }
 
     /// Starts a forecast that finds only the outcome. It is faster, because it traces no events to collect evidence.
-    pub(crate) fn without_evidence(world: World, max_steps: usize) -> Self {
-        let timeline = Timeline { entries: Vec::new(), applied_count: 0, revision: 0, takeover: None, replaced: None };
-        Self { max_steps, ..Self::new(Player::without_history(Scenario::of(0), world, timeline)) }
+    pub(crate) fn without_evidence(world: World, repetitions: Vec<Scripted>, max_steps: usize) -> Self {
+        let timeline = Timeline { entries: repetitions, applied_count: 0, revision: 0, takeover: None, replaced: None };
+        let run = Player::without_history(Scenario::of(0), world, timeline);
+        Self { max_steps, collects_evidence: false, ..Self::new(run) }
+    }
+
+    /// Counts the time that the caller has already simulated: the episode began at `start`, and the cluster has been in
+    /// its current state since `changed_at`.
+    pub(crate) const fn backdate(&mut self, start: Time, changed_at: Time) {
+        self.start = start;
+        self.changed_at = changed_at;
+        self.leader_changed_at = changed_at;
     }
 
     /// Takes one step of the simulation, or returns the outcome if it is known.
@@ -348,8 +368,16 @@ impl Forecast {
 
         // A shorter time is enough for a quorum that no monitor is left to disturb. It is also enough under random
         // faults, because no wait would prove that the quorum lasts.
-        duration > self.timeout * FULL_QUORUM_TIMEOUTS
-            && world.serving().is_some_and(|leader| self.is_random || has_full_quorum(world, leader))
+        if duration <= self.timeout * FULL_QUORUM_TIMEOUTS {
+            return false;
+        }
+        let Some(leader) = world.serving() else { return false };
+        if self.is_random || has_full_quorum(world, leader) {
+            return true;
+        }
+
+        // Monitors that are cut off cannot change the outcome, so a longer wait would only add evidence about them.
+        !self.collects_evidence && is_quorum_isolated(world, leader)
     }
 
     fn record(&mut self, event: &Event) {

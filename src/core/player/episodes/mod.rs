@@ -7,7 +7,7 @@
 
 mod analysis;
 pub(crate) mod blame;
-mod boundaries;
+pub(crate) mod boundaries;
 mod captions;
 pub mod conclusion;
 mod context;

@@ -507,7 +507,7 @@ impl Input<'_> {
 }
 
 /// Returns whether the links from `mon` to all of `group` are cut. No monitor is cut off from an empty group.
-fn is_cut_off(mon: MonId, group: MonSet, world: &World) -> bool {
+pub(super) fn is_cut_off(mon: MonId, group: MonSet, world: &World) -> bool {
     !group.is_empty() && group.iter().all(|peer| world.wire().link(mon, peer).cut_by.is_some())
 }
 
