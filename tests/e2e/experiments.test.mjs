@@ -222,7 +222,7 @@ test("the sheet works by keyboard, and returns the focus", () =>
     await press("Escape");
     await expectFocus(page, page.button("Experiments"));
 
-    await press("Enter", "ArrowRight", "ArrowRight");
+    await press("Enter");
     await expectFocus(page, sheet.getByRole("tab", { name: "Sweep" }));
     await press("ArrowRight", "Tab", "Tab", "ArrowDown", "ArrowDown", "Tab", "Tab", "Enter");
     await sheet.getByText("Goal reached: A quorum that leaves out").waitFor();

@@ -13,7 +13,7 @@ use super::overlays;
 use crate::page::browser::{Icon, icon};
 use crate::page::dialogs::share;
 use crate::page::navigation::{self, SavedRun};
-use crate::page::state::{Change, Dialog, Experiment, Menu, PageHandle, Theme, View, use_page, use_run};
+use crate::page::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page, use_run};
 use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_shortcut};
 
 /// Renders a button that summarizes the run and opens its settings.
@@ -61,7 +61,8 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     let help = lang.text(Phrase::PageHelp);
     let other_lang_tag = lang.text(Phrase::PageSwitchTag);
 
-    let toggle_experiments = page.on_click(Change::Experiment(page.experiment.is_none().then_some(Experiment::WhatIf)));
+    let toggled_experiment = if page.experiment.is_some() { None } else { Some(page.last_experiment) };
+    let toggle_experiments = page.on_click(Change::Experiment(toggled_experiment));
     let cycle_theme = page.on_click(Change::Theme(page.next_theme()));
     let open_help = page.on_click(Change::Dialog(Dialog::Help));
     let switch_language = page.callback(move |page, _: MouseEvent| {

@@ -2,8 +2,9 @@
 
 use monscope_core::text::Phrase;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Experiment {
+    #[default]
     WhatIf,
     Compare,
     Sweep,

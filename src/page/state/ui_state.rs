@@ -196,6 +196,8 @@ pub(crate) struct UiState {
     pub shows_settings: bool,
     /// The open tab of the Experiments sheet.
     pub experiment: Option<Experiment>,
+    /// The tab on which the Experiments sheet opens again.
+    pub last_experiment: Experiment,
     pub menu: Option<Menu>,
     pub dialog: Option<Dialog>,
     pub notice: Option<Notice>,
@@ -318,6 +320,7 @@ impl Reducible for UiState {
             Change::Experiment(experiment) => {
                 ui.close_sheet();
                 ui.experiment = experiment;
+                ui.last_experiment = experiment.unwrap_or(ui.last_experiment);
                 ui.menu = None;
             }
             Change::OpenMenu(menu) => {
@@ -429,6 +432,7 @@ impl UiState {
             editor: self.editor,
             storage: self.storage,
             axis: self.axis,
+            last_experiment: self.last_experiment,
             shows_all_tools: self.shows_all_tools,
             auto_advance: self.auto_advance,
             is_presenting: self.is_presenting,
