@@ -270,9 +270,20 @@ test("a cluster says what a loss would come to, and each answer can be opened", 
 
     await page.hurry();
     const name = /Open the simulation in which the cluster loses mon\.a \(mon\.b leads after/;
+    const clickedRow = await row.innerText();
     await row.getByRole("button", { name }).click();
     await page.expectMonitor("a", "down");
     await page.expectVerdict("mon.b leads in epoch");
+    await page.expectVisible(whatIf.getByText("These results are for the cluster before the loss"));
+    assert.equal(await row.innerText(), clickedRow);
+    await openExperiment(page, "Sweep");
+    await page.button("Close").click();
+    await page.pressInBar("Experiments");
+    await page.expectVisible(page.region.getByRole("tab", { name: "Sweep", selected: true }));
+    await openExperiment(page, "What if");
+    assert.equal(await row.innerText(), clickedRow);
+
+    await page.button("Analyze the current cluster").click();
     await page.expectVisible(whatIf.getByText("There is no monitor to spare"));
     await row.waitFor({ state: "detached" });
     page.assertNoComplaints();

@@ -341,6 +341,8 @@ phrases! {
     WhatIfRun = "Losing {mons}",
     WhatIfPairs = "Pairs",
     WhatIfLeft = "{n} left",
+    WhatIfKept = "These results are for the cluster before the loss that you opened.",
+    WhatIfAnalyze = "Analyze the current cluster",
     WhatIfNote = "Each simulation starts from the current moment, waits for the cluster to settle, and then kills the \
         monitor being tested. Later scripted actions are skipped. The vertical line shows the median outage duration \
         across three simulations. In each simulation, the failure occurs at a different point in the lease cycle. The \

@@ -37,13 +37,14 @@ pub(crate) fn Experiments() -> Html {
     let page = use_page();
     let sweep_job = use_job();
     let find_job = use_job();
+    let opened_case = use_state(|| None);
     let subject = use_subject(&page);
 
     let Some(tab) = page.experiment else {
         return Html::default();
     };
     let content = match (tab, subject) {
-        (Experiment::WhatIf, _) | (_, None) => what_if::view(&page),
+        (Experiment::WhatIf, _) | (_, None) => what_if::view(&page, opened_case),
         // Change the key to reset the form when the scenario gains a fault of its own. The form's values may refer to a
         // suggested fault that is no longer added.
         (Experiment::Compare, Some(subject)) => {

@@ -1,6 +1,7 @@
 //! The What if tab: the outcome of losing each monitor and each pair of monitors.
 //!
-//! The results are computed while the tab is open, for a few milliseconds in each frame.
+//! The results are computed while the tab is open, for a few milliseconds in each frame. They are kept while the user
+//! watches one of their runs.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -15,18 +16,18 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::is_beside_cluster;
-use crate::page::browser::host::scroll_into_view;
+use crate::page::browser::host::{focus, scroll_into_view};
 use crate::page::browser::{icon, now_ms, use_element};
 use crate::page::panels::inspected_run_selector;
 use crate::page::stage::svg;
 use crate::page::state::{Change, Experiment, PageHandle, RunHandle, use_page, use_run};
 
-pub(super) fn view(page: &PageHandle) -> Html {
+pub(super) fn view(page: &PageHandle, opened_case: OpenedCaseHandle) -> Html {
     if page.run.story().has_unanswered_questions() {
         return html! { <p>{ page.lang.text(Phrase::QuestionHidden) }</p> };
     }
     // The key discards the results when the user inspects the other run of a comparison.
-    html! { <WhatIfView key={u8::from(page.for_inspected_run().run.is_second())} /> }
+    html! { <WhatIfView key={u8::from(page.for_inspected_run().run.is_second())} {opened_case} /> }
 }
 
 /// Opens the tab and highlights the case in which `failed_mons` fail.
@@ -58,6 +59,7 @@ struct CacheKey {
     load_count: u32,
     history_revision: u32,
     cluster_revision: (usize, u32),
+    action_count: usize,
 }
 
 impl CacheKey {
@@ -67,17 +69,57 @@ impl CacheKey {
             load_count: run_revision.loads,
             history_revision: run_revision.history,
             cluster_revision: run.with_player(WhatIf::revision),
+            action_count: run.with_player(|player| player.script().len()),
         }
     }
 }
 
 type AnalysisCell = RefCell<WhatIf>;
 
+/// The case whose run the user last opened, and the analysis that it belongs to.
+#[derive(Clone)]
+pub(super) struct OpenedCase {
+    failed_mons: Vec<MonId>,
+    analysis: Rc<AnalysisCell>,
+    analysis_key: CacheKey,
+    /// The state of the run when it was opened.
+    run_key: CacheKey,
+}
+
+impl PartialEq for OpenedCase {
+    fn eq(&self, other: &Self) -> bool {
+        // Opening a case loads a run, so no two have the same key.
+        self.run_key == other.run_key
+    }
+}
+
+impl OpenedCase {
+    /// Whether the case is still selected, and its run is still loaded without further actions.
+    fn is_shown(&self, page: &PageHandle, run_key: CacheKey) -> bool {
+        self.failed_mons == page.failed_mons
+            && self.run_key.load_count == run_key.load_count
+            && self.run_key.action_count == run_key.action_count
+    }
+}
+
+type OpenedCaseHandle = UseStateHandle<Option<OpenedCase>>;
+
+#[derive(PartialEq, Properties)]
+struct WhatIfProps {
+    opened_case: OpenedCaseHandle,
+}
+
 #[component]
-fn WhatIfView() -> Html {
+fn WhatIfView(WhatIfProps { opened_case }: &WhatIfProps) -> Html {
     let page = &use_page().for_inspected_run();
-    let cache_key = use_run(&page.run, CacheKey::from_run);
-    let analysis = use_memo(cache_key, |_| RefCell::new(page.run.with_player(WhatIf::at)));
+    let run_key = use_run(&page.run, CacheKey::from_run);
+    let shown_case = opened_case.as_ref().filter(|case| case.is_shown(page, run_key));
+    let cache_key = shown_case.map_or(run_key, |case| case.analysis_key);
+    let analysis = use_memo(cache_key, |_| match shown_case {
+        Some(case) => case.analysis.clone(),
+        None => Rc::new(RefCell::new(page.run.with_player(WhatIf::at))),
+    });
+    let analysis: Rc<AnalysisCell> = (*analysis).clone();
     use_background_analysis(&analysis, cache_key);
     let panel = use_node_ref();
     let what_if = &*analysis.borrow();
@@ -93,22 +135,47 @@ fn WhatIfView() -> Html {
     let on_open = {
         let analysis = analysis.clone();
         let panel = panel.clone();
+        let opened_case = opened_case.setter();
         page.callback(move |page, failed_mons: Vec<MonId>| {
             open_run(page, &analysis, &failed_mons);
+            opened_case.set(Some(OpenedCase {
+                failed_mons: failed_mons.clone(),
+                analysis: analysis.clone(),
+                analysis_key: cache_key,
+                run_key: CacheKey::from_run(&page.run.first()),
+            }));
+
+            page.dispatch(Change::SelectFailure(failed_mons));
             if is_beside_cluster(&panel) {
-                show_case(page, failed_mons);
+                page.dispatch(Change::Experiment(Some(Experiment::WhatIf)));
             }
+        })
+    };
+    let on_analyze = {
+        let panel = panel.clone();
+        let opened_case = opened_case.setter();
+        page.callback(move |page, _: MouseEvent| {
+            // The button is about to be removed.
+            focus(panel.cast());
+            opened_case.set(None);
+            page.dispatch(Change::SelectFailure(Vec::new()));
         })
     };
 
     let view = ResultsView { page, what_if, lang: page.lang, on_open: &on_open };
     html! {
-        <div class="what-if" ref={panel}>
+        <div class="what-if" tabindex="-1" ref={panel}>
             { inspected_run_selector(page, page.run.story().is_shown()) }
             { view.summary() }
             if !is_empty {
                 { view.single_failures_table() }
                 { view.pairs_table() }
+                if shown_case.is_some() {
+                    <p>{ view.lang.text(Phrase::WhatIfKept) }</p>
+                    <button type="button" class="line" onclick={on_analyze}>
+                        { view.lang.text(Phrase::WhatIfAnalyze) }
+                    </button>
+                }
                 <p class="dim">{ view.lang.text(Phrase::WhatIfNote) }</p>
             }
         </div>
