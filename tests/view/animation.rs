@@ -1,10 +1,12 @@
 //! Animated SVGs and slides.
 
 use std::io::Write;
+use std::ops::Range;
 use std::path::Path;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use monscope_core::experiment::Comparison;
 use monscope_core::input::read;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
@@ -15,6 +17,7 @@ use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
 use monscope_core::view::animation::slides::SlideDeck;
 use monscope_core::view::animation::{AnimationOptions, busiest, exceeds_keyframes, record_animation, whole_story};
+use monscope_core::view::comparison::labels;
 use monscope_core::view::draw::Form;
 use monscope_core::view::draw::animation::{AnimatedElement, Animation, ColorSource, Track, svg};
 
@@ -294,4 +297,79 @@ fn nothing_covers_the_name_of_a_site() {
         }
     }
     assert!(name_count >= 2);
+}
+
+/// Returns the simulated periods, in milliseconds, in which the animation shows a line that starts with `prefix`.
+fn periods_showing(animation: &Animation, prefix: &str) -> Vec<Range<f32>> {
+    // Captions are timed to the nearest 200 ms of playback.
+    const ROUNDING_MS: u32 = 100;
+    let Track(clock) = &animation.clock;
+    let simulated_ms = |ms: u32| {
+        let next = clock.partition_point(|(at, _)| *at <= ms);
+        let (from_ms, [from, _]) = clock[next - 1];
+        let Some(&(to_ms, [to, _])) = clock.get(next) else { return from };
+        from + (to - from) * (ms - from_ms) as f32 / (to_ms - from_ms) as f32
+    };
+
+    let mut periods = Vec::new();
+    for element in &animation.elements {
+        if let AnimatedElement::Static(shape, ranges) = element
+            && matches!(&shape.form, Form::Text(line, ..) if line.text().starts_with(prefix))
+        {
+            let to_period = |ms: &Range<u32>| simulated_ms(ms.start + ROUNDING_MS)..simulated_ms(ms.end - ROUNDING_MS);
+            periods.extend(ranges.iter().map(to_period));
+        }
+    }
+    periods
+}
+
+#[test]
+fn a_note_is_replaced_when_the_cluster_changes_or_the_comparison_ends() {
+    for change in ["at 15s kill a", "compare at 15s kill a", "compare monitors 5\ncompare until 15s"] {
+        let animation = record(&format!("monitors 3\n{change}\nnote 10s \"First\"\nnote 40s \"Second\""));
+        let periods = periods_showing(&animation, "First");
+        assert!(matches!(&periods[..], [only] if (11_000.0..=15_500.0).contains(&only.end)), "{change}: {periods:?}");
+        assert!(!periods_showing(&animation, "Second").is_empty(), "{change}");
+    }
+
+    let scenario = read("monitors 3\nnote 5s \"First\"\nat 10s kill a").expect("a scenario");
+    let late_start = AnimationOptions { from: Time::from_ms(11_000), ..options(&scenario) };
+    assert_eq!(periods_showing(&record_animation(&scenario, &late_start), "First"), []);
+}
+
+#[test]
+fn no_note_of_a_story_or_lesson_outlasts_the_state_that_it_describes() {
+    let course = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/course");
+    let read_file = |path: &str| std::fs::read_to_string(course.join(path)).expect("a file of the course");
+    let mut texts: Vec<String> = GALLERY.iter().map(|entry| entry.text.to_owned()).collect();
+    texts.extend(read_file("lessons.txt").lines().map(|name| read_file(&format!("{name}/lesson.txt"))));
+
+    for text in texts {
+        let mut scenario = read(&text).expect("a scenario");
+        for (index, note) in scenario.notes.iter_mut().enumerate() {
+            note.text = format!("Note {index}.");
+        }
+        let animation = record_animation(&scenario, &options(&scenario));
+
+        let mut player = Player::new(scenario.clone());
+        let comparison = Comparison::of(&player);
+        let mut state_at = |at: Time| {
+            player.advance_to(at);
+            let snapshot = player.snapshot();
+            snapshot.monitors.iter().map(|mon| (mon.state, mon.epoch, mon.paused)).collect::<Vec<_>>()
+        };
+        for note in &scenario.notes {
+            let place = format!("{}: {}", scenario.title, note.text);
+            let period = periods_showing(&animation, &note.text).pop().expect(&place);
+            // The clock's track is accurate to a few milliseconds.
+            let end = Time::from_ms((period.end - 5.0) as u64).max(note.at);
+            assert_eq!(state_at(note.at), state_at(end), "{place}");
+
+            if comparison.as_ref().is_some_and(|comparison| comparison.includes(note.at)) {
+                let [_, second_label] = labels(&scenario, Lang::En);
+                let second_run = periods_showing(&animation, &second_label);
+                assert!(second_run.iter().any(|shown| period.end <= shown.end), "{place}");
+            }
+        }
+    }
 }

@@ -76,7 +76,7 @@ fn every_slide_of_a_comparison_shows_both_runs_with_their_labels() {
 #[test]
 fn each_half_shows_the_state_of_its_own_run() {
     let scenario = story("why-majority");
-    for [without_rule, ceph] in [slide_texts(&slides(&scenario)[3]), animation_texts(&scenario, 34_000.0)] {
+    for [without_rule, ceph] in [slide_texts(&slides(&scenario)[3]), animation_texts(&scenario, 33_000.0)] {
         assert!(
             mentions(&without_rule, "only leader") && mentions(&without_rule, "Two working leaders"),
             "{without_rule:?}"

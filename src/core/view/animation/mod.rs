@@ -164,9 +164,7 @@ pub fn record_animation(scenario: &Scenario, options: &AnimationOptions) -> Anim
 
     recorder.record(&mut runs);
     // A pause is the interval between two steps at the same simulated time, so it needs a second frame.
-    if options.notes
-        && let Some(note) = runs.player().note_in(options.lang)
-    {
+    if let Some(note) = recorder.shown_note(&mut runs) {
         timing.add_pause(reading_ms(note));
         recorder.record(&mut runs);
     }

@@ -105,10 +105,17 @@ impl<'a> Recorder<'a> {
         stages.iter().zip(views).flat_map(|(stage, (snapshot, caption))| stage.draw_still(snapshot, caption)).collect()
     }
 
+    /// Returns the author's note, unless the runs have moved on. A single image keeps it, because its time was chosen.
+    pub(crate) fn shown_note<'r>(&self, runs: &'r mut Runs) -> Option<&'r str> {
+        let AnimationOptions { notes: shows_text, from, to, lang, .. } = *self.options;
+        let is_shown = shows_text && (from == to || runs.is_note_current());
+        if is_shown { runs.player().note_in(lang) } else { None }
+    }
+
     /// Returns a view of each run. The author's note spans all views. Without a note, each has its generated caption.
     fn views(&self, runs: &mut Runs) -> Vec<View> {
         let AnimationOptions { notes: shows_text, width, lang, .. } = *self.options;
-        let note = if shows_text { runs.player().note_in(lang).map(note::line) } else { None };
+        let note = self.shown_note(runs).map(note::line);
         let has_captions = shows_text && note.is_none();
         let snapshots = runs.snapshots(has_captions, lang);
 

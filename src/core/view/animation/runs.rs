@@ -5,10 +5,11 @@ use std::rc::Rc;
 use super::pace::Pace;
 use super::pings::advance_to_next_frame;
 use crate::experiment::Comparison;
-use crate::mon::Time;
+use crate::mon::{Kind, Time};
 use crate::player::Player;
 use crate::player::phases::Phases;
 use crate::scenario::Scenario;
+use crate::sim::{Event, EventKind};
 use crate::text::Lang;
 use crate::view::recording::{Recording, Replay};
 use crate::view::stage::headline::stage_verdict;
@@ -32,23 +33,51 @@ struct SimulatedRun {
     player: Player,
     /// The phases as of the last snapshot.
     phases: Phases,
+    /// The time of the last change that can make a note false, among the events up to `checked_event`.
+    changed_at: Time,
+    checked_event: u32,
+}
+
+/// Whether an event can make an earlier note false. Leases, pings and probes leave the cluster as it is.
+fn is_change(event: &Event) -> bool {
+    use EventKind::{Epoch, State, Timecheck, User, Write};
+    matches!(event.kind, User | State | Epoch | Write | Timecheck) || event.message == Some(Kind::Ack)
 }
 
 impl SimulatedRun {
     fn new(scenario: Scenario, start: Time) -> Self {
         let mut player = Player::new(scenario);
         player.advance_to(start);
-        Self { phases: Phases::new(&player), player }
+        // A long run has discarded its early events, but not its marks.
+        let changed_at = player.known_marks().last().map_or(Time::ZERO, |mark| mark.at);
+        Self { phases: Phases::new(&player), player, changed_at, checked_event: 0 }
+    }
+
+    fn has_changed_since(&mut self, at: Time) -> bool {
+        let last_event = self.player.world().last_event();
+        let new_events = self.player.known_between(self.checked_event, last_event);
+        if let Some(change) = new_events.iter().rfind(|event| is_change(event)) {
+            self.changed_at = self.changed_at.max(change.at);
+        }
+        self.checked_event = last_event;
+        self.changed_at > at
     }
 
     fn snapshot(&mut self, has_caption: bool, lang: Lang) -> Snapshot {
-        let Self { player, phases } = self;
+        let Self { player, phases, .. } = self;
         phases.update(player);
         phases.episodes.complete(player, 0);
 
         let scene = Scene { focus: phases.focus(player), ..gather(player) };
         let headline = stage_verdict(&scene, scene.now, lang).headline;
-        let caption = if has_caption { phases.caption(player, lang) } else { Line::default() };
+        let caption = if !has_caption {
+            Line::default()
+        } else if player.note().is_some() {
+            // Between notes, there is time to read only a few captions.
+            phases.playback_caption(player, lang)
+        } else {
+            phases.caption(player, lang)
+        };
         Snapshot { scene, provenance: Vec::new(), headline, caption }
     }
 
@@ -99,6 +128,19 @@ impl Runs {
         self.second.is_some()
     }
 
+    /// Whether the runs still are as they were at the current note. A note describes only its own moment.
+    pub(crate) fn is_note_current(&mut self) -> bool {
+        let Some(note_at) = self.player().note().map(|note| note.at) else { return false };
+        let now = self.player().now();
+        let has_second_changed = match &mut self.second {
+            Some((SecondRun::Simulated(second), _)) => second.has_changed_since(note_at),
+            Some((SecondRun::Real(_), _)) => self.next_real_event_after(note_at).is_some_and(|at| at <= now),
+            // The note may compare two runs, although only one is left.
+            None => self.player().scenario().compare_until().is_some_and(|until| (note_at..now).contains(&until)),
+        };
+        !has_second_changed && !self.first.has_changed_since(note_at)
+    }
+
     fn players(&mut self) -> Vec<&mut Player> {
         let mut players = vec![&mut self.first.player];
         if let Some((SecondRun::Simulated(second), _)) = &mut self.second {
@@ -116,7 +158,7 @@ impl Runs {
 
     /// Plays to the next time at which any run needs a frame, or to `limit`.
     pub(crate) fn advance_to_next_frame(&mut self, limit: Time) {
-        let limit = self.next_real_event_at().map_or(limit, |at| at.min(limit));
+        let limit = self.next_real_event_after(self.player().now()).map_or(limit, |at| at.min(limit));
         let reveal_at = self.player().scenario().next_reveal_time(self.player().now());
         let limit = reveal_at.map_or(limit, |at| at.min(limit));
         advance_to_next_frame(&mut self.players(), limit);
@@ -125,9 +167,9 @@ impl Runs {
         self.second.take_if(|(_, comparison)| !comparison.includes(now));
     }
 
-    fn next_real_event_at(&self) -> Option<Time> {
+    fn next_real_event_after(&self, time: Time) -> Option<Time> {
         let (_, comparison) = self.second.as_ref()?;
-        comparison.real_run()?.events.iter().map(|(at, ..)| *at).find(|at| *at > self.player().now())
+        comparison.real_run()?.events.iter().map(|(at, ..)| *at).find(|at| *at > time)
     }
 
     /// Returns the pace as of the last snapshots.
