@@ -31,4 +31,14 @@ phrases! {
     PlainCaptionBlocked = "There is no working leader, so map updates are blocked.",
     PlainCaptionMinority = "A leader needs {needed} monitors, but this side has only {count}.",
     PlainCaptionNoMajority = "A leader needs {needed} of {total} votes, but only {count} can vote.",
+    PlainCaptionIgnoreOutsider = "{=strong}{mon}{/} ignored {peer}'s proposal, because it was out of date.",
+    PlainCaptionCommittedMonmap = "{=strong}{mon}{/} has committed a new monmap.",
+    PlainCaptionCommitConflict = "{=strong}{mon}{/} committed an update as version {version}, but another leader had \
+        already committed a different one.",
+    PlainCaptionAskToJoin = "{=strong}{mon}{/} had no matching monmap entry, so it asked for one.",
+    PlainCaptionQueueRequest = "{=strong}{mon}{/} had no leader, so it queued the request.",
+    PlainCaptionMarkSiteDown = "Site {site} had been silent for 20 s, so {=strong}{mon}{/} proposed a monmap that \
+        marks it down.",
+    PlainCaptionVoteBlocked = "{mons} voted for {=strong}{mon}{/}, but the network blocked votes from {blocked}.",
+    PlainCaptionAwaitingTimer = "No vote can complete the round of {=strong}{mon}{/}, so only its {span} timer can.",
 }

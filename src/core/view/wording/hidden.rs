@@ -20,6 +20,7 @@ const fn replacements(concept: Concept) -> &'static [(Phrase, Phrase)] {
             (Phrase::CaptionWon, Phrase::PlainCaptionWon),
             (Phrase::CaptionWonToo, Phrase::PlainCaptionWonToo),
             (Phrase::CaptionWonLate, Phrase::PlainCaptionWonLate),
+            (Phrase::ReactionIgnoreOutsider, Phrase::PlainCaptionIgnoreOutsider),
         ],
         // These lines explain a state, and are unclear without its word.
         Concept::Roles => {
@@ -55,6 +56,11 @@ const fn replacements(concept: Concept) -> &'static [(Phrase, Phrase)] {
             (Phrase::EndSeveralLeaders, Phrase::PlainCaptionSeveralLeaders),
             (Phrase::EndTimeouts, Phrase::EndRepeated),
             (Phrase::ReactionCommitUpdate, Phrase::PlainCaptionCommitted),
+            (Phrase::ReactionCommitMonmap, Phrase::PlainCaptionCommittedMonmap),
+            (Phrase::ReactionCommitConflict, Phrase::PlainCaptionCommitConflict),
+            (Phrase::ReactionAskToJoin, Phrase::PlainCaptionAskToJoin),
+            (Phrase::ReactionQueueRequest, Phrase::PlainCaptionQueueRequest),
+            (Phrase::ReactionMarkSiteDown, Phrase::PlainCaptionMarkSiteDown),
         ],
         Concept::Votes => &[
             (Phrase::LabelVotes, Phrase::LabelWaits),
@@ -70,6 +76,8 @@ const fn replacements(concept: Concept) -> &'static [(Phrase, Phrase)] {
             (Phrase::CaptionAcked, Phrase::PlainCaptionVoted),
             (Phrase::CaptionAckedByRule, Phrase::PlainCaptionVoted),
             (Phrase::CaptionAckedInVain, Phrase::PlainCaptionVotedInVain),
+            (Phrase::ReactionAckBlocked, Phrase::PlainCaptionVoteBlocked),
+            (Phrase::ReactionAwaitingTimer, Phrase::PlainCaptionAwaitingTimer),
         ],
         Concept::Timers => &[
             (Phrase::LabelVotes, Phrase::LabelVotesAlone),
@@ -100,5 +108,54 @@ impl ConceptSet {
     /// Like [`Self::reword`], for a message that already has its values.
     pub(in crate::view) fn reword_message(self, message: LocalizedText) -> LocalizedText {
         message.map_phrase(|phrase| self.reword(phrase))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::text::{Lang, PHRASE_TABLES};
+
+    const CAPTIONS: &str = include_str!("../episodes/caption.rs");
+    const STEPS: &str = include_str!("../episodes/steps.rs");
+    const CONCLUSIONS: &str = include_str!("../episodes/conclusion.rs");
+
+    /// Returns the source of a function, up to the closing brace at the same indentation.
+    fn function<'a>(source: &'a str, name: &str) -> &'a str {
+        let start = source.find(&format!("fn {name}(")).expect(name);
+        let is_method = source[start..].starts_with(&format!("fn {name}(&self"));
+        let (body, _) = source[start..].split_once(if is_method { "\n    }" } else { "\n}" }).expect(name);
+        body
+    }
+
+    fn can_be_caption(phrase: Phrase) -> bool {
+        let id = phrase.id();
+        let only_captions = [CAPTIONS, function(STEPS, "decision_phrase"), function(CONCLUSIONS, "conclusion_caption")];
+        let is_named_in = |source: &&str| source.split(|c: char| !c.is_alphanumeric()).any(|word| word == id);
+        // These return a sentence for the list, and then the caption.
+        let pairs = [function(STEPS, "phrases"), function(STEPS, "waiting_phrases")];
+        let is_last_in = |source: &&str| source.contains(&format!("Phrase::{id})"));
+
+        ["Caption", "Brief", "Refusal"].iter().any(|prefix| id.starts_with(prefix))
+            || only_captions.iter().any(is_named_in)
+            || pairs.iter().any(is_last_in)
+    }
+
+    #[test]
+    fn no_caption_uses_a_hidden_word() {
+        let phrases = PHRASE_TABLES.iter().flat_map(|(_, phrases)| phrases.iter().copied());
+        let captions: Vec<Phrase> = phrases.filter(|phrase| can_be_caption(*phrase)).collect();
+        assert!([Phrase::ReactionAckBlocked, Phrase::ReactionMarkSiteDown].iter().all(|it| captions.contains(it)));
+
+        for (concept, term) in [(Concept::Epochs, "epoch"), (Concept::Quorum, "quorum"), (Concept::Votes, "ack")] {
+            let alone: ConceptSet = [concept].into_iter().collect();
+            for hidden in [alone, Concept::ALL.into_iter().collect()] {
+                for (caption, lang) in captions.iter().flat_map(|it| Lang::ALL.iter().map(|lang| (*it, *lang))) {
+                    let text = lang.template(hidden.reword(caption)).to_lowercase();
+                    let has_term = text.split(|c: char| !c.is_ascii_alphabetic()).any(|word| word.starts_with(term));
+                    assert!(!has_term, "{}: {text}", caption.id());
+                }
+            }
+        }
     }
 }
