@@ -89,8 +89,7 @@ impl TimelineView<'_> {
         let row_y = self.label_row_y(mark);
         let in_lane = row_y > self.heights.top;
         let baseline_y = if in_lane { row_y + 4.0 } else { row_y + 3.0 };
-        let style = if mark.kind == MarkKind::Violation { LabelStyle::Alarm } else { LabelStyle::Note };
-        picture.add_text((left, baseline_y), Anchor::Start, style, label);
+        picture.add_text((left, baseline_y), Anchor::Start, label_style(mark), label);
     }
 
     /// Whether the mark's monitor is down immediately after the marked event.
@@ -163,7 +162,9 @@ impl TimelineView<'_> {
             MarkKind::Violation => 5.0,
         };
         let label = self.mark_labels.note(mark, self.lang);
-        let width = text_width(&label, 11.0, false, self.viewport.text_scale);
+        let style = label_style(mark).of();
+        let is_bold = style.weight > 400;
+        let width = text_width(&label, style.size, is_bold, self.viewport.text_scale);
         (label, x + gap, x + gap + width)
     }
 
@@ -174,4 +175,8 @@ impl TimelineView<'_> {
         let mut later_marks = self.marks_in(mark.at, self.time(end_x)).filter(|other| other.event > mark.event);
         !later_marks.any(|other| self.occupies_row(other, row_y) && self.x(other.at) <= end_x)
     }
+}
+
+fn label_style(mark: &Landmark) -> LabelStyle {
+    if mark.kind == MarkKind::Violation { LabelStyle::Alarm } else { LabelStyle::Note }
 }
