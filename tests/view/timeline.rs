@@ -156,6 +156,15 @@ fn a_failover_shows_its_notes_outage_and_lost_messages() {
 }
 
 #[test]
+fn the_label_of_a_violation_is_a_whole_phrase() {
+    let scenario = input::read("monitors 3\nrule majority off\nat 5s partition a | b c").expect("a valid scenario");
+    let (player, facts) = play(scenario, 40);
+    let picture = draw_all(&timeline(&player, &facts, true, ZOOM_ONE), &player);
+    let labels: Vec<&str> = picture.texts.iter().map(|text| text.text.as_str()).collect();
+    assert!(labels.contains(&"SAFE-10 is violated"), "{labels:?}");
+}
+
+#[test]
 fn long_waits_are_labeled_with_their_reason() {
     for (slug, until_s, expected) in [
         ("leader-dies", 31, ["7.3 s: until the lease timeout", "5 s: waiting for mon.a's vote"]),

@@ -356,6 +356,7 @@ phrases! {
     FieldNoLease = "none",
     FieldUntil = "until {at} s",
     LogViolation = "{=fault}{what} is violated{/}: {why}",
+    MarkViolation = "{what} is violated",
 
     // Invariant violations.
     BrokenEpochMonotone = "its epoch decreased",

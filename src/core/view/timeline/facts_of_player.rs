@@ -257,7 +257,7 @@ impl Notes for Player {
             MarkKind::Violation => {
                 let property = event.violated_property();
                 let id = property.map_or("?", |property| property.id());
-                Phrase::LogViolation.with("what", id).text(lang)
+                Phrase::MarkViolation.with("what", id).text(lang)
             }
             MarkKind::End => lang.owned(Phrase::LogExits),
         }
