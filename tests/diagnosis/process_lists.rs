@@ -147,3 +147,13 @@ fn only_a_healthy_list_below_a_healthy_status_shows_no_fault() {
         assert_eq!(diagnose_files(&pasted(&[HEALTHY, &list].concat())).shows_no_fault, is_healthy, "{list}");
     }
 }
+
+#[test]
+fn a_monitor_can_have_a_name_that_resembles_a_placeholder() {
+    let commands_for = |name: &str| {
+        let list = orch_json("stopped").replace("\"c\"", &format!("\"{name}\""));
+        commands(&diagnose_files(&pasted(&list))).join("\n")
+    };
+    assert!(commands_for("node-c").contains("mon.node-c"));
+    assert_eq!(commands_for("rank-c"), commands_for("node-c").replace("node-c", "rank-c"));
+}

@@ -33,6 +33,8 @@ pub(super) struct Summary {
 #[derive(Clone, Default)]
 pub(super) struct ListedMon {
     pub(super) name: String,
+    /// Whether the output shows only that the monitor exists, so that `name` is made up.
+    pub(super) has_placeholder_name: bool,
     pub(crate) addr: Option<String>,
     pub(super) rank: Option<usize>,
     pub(super) release: Option<Release>,
@@ -168,8 +170,7 @@ impl Summary {
 
         // Report each monitor separately, because a list of processes, hosts or endpoints may differ from the monmap.
         if self.is_quorum_assumed || self.command == "microceph status" {
-            // Skip the `rank-N` placeholders that the cluster log parser creates for monitors that it cannot name.
-            let named_mons = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
+            let named_mons = mons.iter().filter(|mon| !mon.has_placeholder_name);
             let ranks = named_mons.clone().filter_map(ListedMon::rank_observation);
             let uptimes = named_mons.clone().filter_map(ListedMon::uptime_observation);
             return named_mons.map(ListedMon::to_observation).chain(ranks).chain(uptimes).collect();

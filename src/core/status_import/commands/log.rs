@@ -37,7 +37,8 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
         if let Some(former) = former_members.iter().find(|former| former.rank == rank && is_absent(former.name)) {
             mons.push(former.to_listed_mon(false));
         } else {
-            mons.push(RankedName { rank, name: &format!("rank-{rank}") }.to_listed_mon(false));
+            let unnamed = RankedName { rank, name: &format!("rank-{rank}") }.to_listed_mon(false);
+            mons.push(ListedMon { has_placeholder_name: true, ..unnamed });
             has_unnamed_mon = true;
         }
     }
