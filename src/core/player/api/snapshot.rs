@@ -13,6 +13,7 @@ use crate::text::Lang;
 ///
 /// Ranks can change with the monmap. A *starting rank* is a monitor's rank at time zero, and never changes.
 #[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
 pub struct Snapshot {
     /// Virtual time in milliseconds.
     pub at_ms: f64,
@@ -40,6 +41,7 @@ pub struct Snapshot {
 
 /// A monitor in a [`Snapshot`].
 #[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
 pub struct MonitorView {
     /// The monitor's starting rank.
     pub mon: u8,
@@ -81,6 +83,7 @@ pub struct MonitorView {
 
 /// A pending timer of a monitor.
 #[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
 pub struct TimerView {
     /// The timer's name.
     pub timer: &'static str,
@@ -90,6 +93,7 @@ pub struct TimerView {
 
 /// A message in flight.
 #[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
 pub struct MessageView {
     /// The id of the send event.
     pub id: u32,
@@ -109,6 +113,7 @@ pub struct MessageView {
 
 /// One direction of a link that is cut or is not delivering messages.
 #[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
 pub struct LinkView {
     /// The sender's starting rank.
     pub from: u8,
@@ -127,6 +132,7 @@ pub struct LinkView {
 
 /// A violated protocol invariant.
 #[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
 pub struct ViolationView {
     /// The invariant's id, such as `SAFE-3`.
     pub property: &'static str,
@@ -139,17 +145,17 @@ pub struct ViolationView {
     pub mon: Option<u8>,
     /// The ids of the events that caused the violation, in order.
     pub events: Vec<u32>,
+    #[serde(skip)]
+    invariant: Property,
+    #[serde(skip)]
+    is_due_to_duplicate: bool,
 }
 
 impl ViolationView {
     /// Replaces the English `text` with its translation.
     #[doc(hidden)]
     pub fn translate(&mut self, lang: Lang) {
-        if let Some(property) = Property::ALL.into_iter().find(|property| property.id() == self.property) {
-            // A field for this would break programs that construct the struct.
-            let is_due_to_duplicate = self.text == Lang::En.violation(property, true);
-            self.text = lang.violation(property, is_due_to_duplicate);
-        }
+        self.text = lang.violation(self.invariant, self.is_due_to_duplicate);
     }
 }
 
@@ -257,12 +263,15 @@ impl Player {
     pub(in crate::player) fn violation_view(&self, id: EventId, property: Property) -> ViolationView {
         let event = self.event(id);
         let related_event_ids = event.map_or([None, None], |event| [event.missing, event.cause]);
+        let is_due_to_duplicate = event.is_some_and(Event::is_due_to_duplicate);
         ViolationView {
             property: property.id(),
             event: id.get(),
-            text: Lang::En.violation(property, event.is_some_and(|event| event.is_due_to_duplicate())),
+            text: Lang::En.violation(property, is_due_to_duplicate),
             mon: event.and_then(|event| event.mon).map(|mon| self.api_id(mon)),
             events: related_event_ids.into_iter().flatten().map(EventId::get).collect(),
+            invariant: property,
+            is_due_to_duplicate,
         }
     }
 
