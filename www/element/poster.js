@@ -1,6 +1,6 @@
 // What stands in an element until its cluster is there: the page's outline, and in it a film of the same run. The
-// cluster goes on where the film is by then. `still --for-page` draws the films; where there is none, monitors look for
-// each other, as every run begins.
+// cluster goes on where the film is by then. Where there is no film, monitors look for each other, as every run
+// begins.
 
 import { inlineText, pageParams } from "./telling.js";
 

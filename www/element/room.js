@@ -6,7 +6,7 @@ const PANELS = ["why", "code", "sequence", "editor", "inspect", "log"];
 /** Matches an element whose `show` attribute lists a panel. */
 const ANY_PANEL = PANELS.map((id) => `[show*=${id}]`).join();
 /** Matches an element that shows a part above its timeline. */
-const ABOVE_TIMELINE = `[show*=stage], [show*=what], ${ANY_PANEL}`;
+const ABOVE_TIMELINE = `[show*=stage], ${ANY_PANEL}`;
 
 const ROOM = `
   ${HOST_STYLE}
