@@ -112,7 +112,7 @@ fn the_catalogs_of_the_scripts_match_their_english_texts() {
 
 #[test]
 fn the_scripts_have_the_same_decoding_errors_as_the_core() {
-    for phrase in [Phrase::DecodeInvalid, Phrase::DecodeInvalidUtf16, Phrase::DecodeZeroByte] {
+    for phrase in [Phrase::DecodeInvalid, Phrase::DecodeZeroByte] {
         let entry = format!("{}: {:?}", phrase.id(), phrase.with("line", "{line}").text(Lang::En));
         assert!(include_str!("../../www/element/telling.js").contains(&entry), "{entry}");
     }

@@ -50,11 +50,11 @@ for (const [encoding, body] of Object.entries(FILES)) {
 const LATIN_1 = Buffer.from("monitors 3\ntitle Le leader est arrêté, déjà\n", "latin1");
 const INVALID_FILES = {
   "line 2 is not valid UTF-8; save the file as UTF-8": LATIN_1,
-  "line 1 has a zero byte, as in UTF-16 without a byte order mark": Buffer.from("monitors 3\n", "utf16le"),
+  "UTF-16 without a byte order mark; save the file as UTF-8": Buffer.from("monitors 3\n", "utf16le"),
 };
 
 for (const [message, body] of Object.entries(INVALID_FILES)) {
-  test(`a dropped file is refused because ${message}`, () =>
+  test(`a dropped file is refused: ${message}`, () =>
     withPage({}, async (page) => {
       await page.open("?mode=sandbox");
       const dataTransfer = await page.page.evaluateHandle(
@@ -69,7 +69,7 @@ for (const [message, body] of Object.entries(INVALID_FILES)) {
       await page.region.getByText(message).first().waitFor();
     }));
 
-  test(`both elements refuse a file because ${message}`, () =>
+  test(`both elements refuse a file: ${message}`, () =>
     withPage({}, async ({ page, origin }) => {
       const html = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Both</title>
         <script type="module" src="/docs/monscope/monscope-figure.js"></script>

@@ -59,15 +59,19 @@ class Lessons(FigureDocumentation):
         out = self.build("text", suppress_warnings=["monscope.scenario"], **settings)
         return " ".join((out / "index.txt").read_text().split())
 
-    def test_a_file_is_utf8_or_has_a_byte_order_mark(self) -> None:
+    def test_a_file_must_be_utf8(self) -> None:
         scenario = "monitors 3\r\ntitle 脑裂\r\n"
         self.write("index", "Title\n=====\n\n.. monscope:: lesson.txt\n")
-        for encoding, complaint in (("gbk", "line 2 is not valid UTF-8"), ("utf-16-le", "line 1 has a zero byte")):
-            (self.root / "lesson.txt").write_bytes(scenario.encode(encoding))
+        for content, complaint in (
+            (scenario.encode("gbk"), "line 2 is not valid UTF-8"),
+            (scenario.encode("utf-16"), "line 1 is not valid UTF-8"),
+            ("monitors 3".encode("utf-16-le"), "line 1 has a zero byte"),
+        ):
+            (self.root / "lesson.txt").write_bytes(content)
             with self.assertRaises(SphinxError):
                 self.build("text")
             self.assertIn(f"cannot read `lesson.txt`: {complaint}", self.complaints.getvalue())
-        for encoding in ("utf-8-sig", "utf-16"):
+        for encoding in ("utf-8", "utf-8-sig"):
             (self.root / "lesson.txt").write_bytes(scenario.encode(encoding))
             shutil.rmtree(self.root / "_build", ignore_errors=True)
             self.assertIn("title 脑裂", (self.build("text") / "index.txt").read_text(encoding="utf-8"))

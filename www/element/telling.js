@@ -18,15 +18,15 @@ export let hasMixedTexts = false;
 export const fetchAsset = (url) => (globalThis.monscopeOffline ?? globalThis).fetch(url);
 
 /** @param {string | URL} url */
-async function fetchBytes(url) {
+async function fetchOrThrow(url) {
   const response = await fetchAsset(url);
   if (!response.ok) throw new Error(`${url}: ${response.status} ${response.statusText}`);
-  return new Uint8Array(await response.arrayBuffer());
+  return response;
 }
 
 /** @param {string | URL} url a `URL` for monscope's own texts, which src/site/stamp.rs must stamp */
 export async function fetchText(url) {
-  const text = new TextDecoder().decode(await fetchBytes(url));
+  const text = await (await fetchOrThrow(url)).text();
   // Some servers respond with their home page if a file is missing.
   if (url instanceof URL && !text.includes(MONSCOPE_BUILD) && !/^\s*</.test(text)) hasMixedTexts = true;
   return text;
@@ -35,33 +35,21 @@ export async function fetchText(url) {
 /** As in src/core/text/logs.rs, which is not available before the wasm has loaded. */
 const DECODING_ERRORS = {
   DecodeInvalid: "line {line} is not valid UTF-8; save the file as UTF-8",
-  DecodeInvalidUtf16: "line {line} is not valid UTF-16; save the file as UTF-8",
   DecodeZeroByte: "line {line} has a zero byte, as in UTF-16 without a byte order mark; save the file as UTF-8",
 };
 
 /**
- * Decodes UTF-8, or UTF-16 with a byte order mark. After an error, `text` is the part before it.
- * @param {Uint8Array} bytes
- * @returns {{ text: string, error?: keyof typeof DECODING_ERRORS }}
+ * Decodes UTF-8, and replaces invalid bytes with U+FFFD. Unlike `blob.text()`, it obeys the byte order mark of UTF-16.
+ * @param {Blob} blob
+ * @returns {Promise<string>}
  */
-function decodeScenario(bytes) {
-  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.subarray(0, 2).join()];
-  const lossyText = new TextDecoder(encoding).decode(bytes);
-  if (!lossyText.includes("\ufffd") && !lossyText.includes("\0")) return { text: lossyText };
-
-  // The decoder does not report the position of an error, and the author may have written U+FFFD.
-  const decoder = new TextDecoder(encoding, { fatal: true });
-  let text = "";
-  try {
-    for (const byte of bytes) {
-      const character = decoder.decode(Uint8Array.of(byte), { stream: true });
-      if (character === "\0") return { text, error: "DecodeZeroByte" };
-      text += character;
-    }
-    return { text: text + decoder.decode() };
-  } catch {
-    return { text, error: encoding ? "DecodeInvalidUtf16" : "DecodeInvalid" };
-  }
+function readAsText(blob) {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result));
+    reader.onerror = () => reject(reader.error);
+    reader.readAsText(blob, "utf-8");
+  });
 }
 
 /**
@@ -70,10 +58,13 @@ function decodeScenario(bytes) {
  * @param {string} language that of the error
  */
 export async function fetchScenario(url, language) {
-  const { text, error } = decodeScenario(await fetchBytes(url));
-  if (!error) return text;
+  const text = await readAsText(await (await fetchOrThrow(url)).blob());
+  const [validText] = text.split(/\0|\ufffd/, 1);
+  if (validText === text) return text;
+
+  const error = text[validText.length] === "\0" ? "DecodeZeroByte" : "DecodeInvalid";
   const message = (await translationsInto(language))[error] ?? DECODING_ERRORS[error];
-  throw new Error(`${url}: ${message.replace("{line}", String(text.split(/\r*\n|\r/).length))}`);
+  throw new Error(`${url}: ${message.replace("{line}", String(validText.split(/\r*\n|\r/).length))}`);
 }
 
 /** The punctuation that is copied with a link in a sentence, as in src/core/page_url/punctuation.rs. */

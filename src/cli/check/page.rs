@@ -1,10 +1,9 @@
 //! Checks one page.
 
-use std::borrow::Cow;
 use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
-use encoding_rs::{Encoding, UTF_8};
+use encoding_rs::UTF_8;
 use monscope_core::input::exported_page::exported_scenario;
 use monscope_core::text::Lang;
 
@@ -13,9 +12,6 @@ use super::markup::{CONTROL_ATTRIBUTES, Figure, Markup};
 use super::results::{PageResult, Problem, ProblemKind};
 use super::urls::{Asset, Resolver};
 use super::{dom, exported, figure, links, scripts, sources, typos};
-
-/// Browsers look for the encoding's name in this many bytes.
-const CHARSET_PREFIX_BYTES: usize = 1_024;
 
 static MARKERS: LazyLock<AhoCorasick> = LazyLock::new(|| {
     let words = ["mon-figure", "mon-scope", "monscope", "<iframe", "data-expect", "data-markdown"]
@@ -32,7 +28,8 @@ pub(super) fn check(file: &PageFile, lang: Lang) -> PageResult {
         Err(error) => return PageResult::unchecked(file.label.clone(), format!("cannot read the page: {error}")),
     };
 
-    let html = decode(&bytes);
+    // A byte order mark selects UTF-16.
+    let (html, _, has_invalid_bytes) = UTF_8.decode(&bytes);
     if let Some(scenario) = exported_scenario(&html)
         && exported::has_content_element(&html)
     {
@@ -40,7 +37,7 @@ pub(super) fn check(file: &PageFile, lang: Lang) -> PageResult {
     } else if file.root.is_none() && sources::is_source_without_html(&html) {
         sources::report(file)
     } else if may_have_figures(&html) {
-        check_html(&html, file, lang)
+        if has_invalid_bytes { report_invalid_bytes(&html, file) } else { check_html(&html, file, lang) }
     } else if html.contains('\0') {
         PageResult::unchecked(file.label.clone(), "the page is compressed, or its encoding is unknown".into())
     } else {
@@ -48,22 +45,10 @@ pub(super) fn check(file: &PageFile, lang: Lang) -> PageResult {
     }
 }
 
-/// A byte order mark takes precedence. The declared encoding applies only to pages that are not valid UTF-8.
-fn decode(bytes: &[u8]) -> Cow<'_, str> {
-    let (html, _, has_errors) = UTF_8.decode(bytes);
-    if has_errors && let Some(encoding) = declared_encoding(bytes) {
-        let (html, ..) = encoding.decode(bytes);
-        return html;
-    }
-    html
-}
-
-fn declared_encoding(bytes: &[u8]) -> Option<&'static Encoding> {
-    let start = String::from_utf8_lossy(&bytes[..bytes.len().min(CHARSET_PREFIX_BYTES)]).to_lowercase();
-    let (_, declaration) = start.split_once("charset")?;
-    let label = declaration.split(['=', '"', '\'', ' ', '/', '>', ';']).find(|word| !word.is_empty())?;
-    // As in a browser, a declaration of UTF-16 means UTF-8.
-    Encoding::for_label_no_replacement(label.as_bytes()).map(Encoding::output_encoding)
+fn report_invalid_bytes(html: &str, file: &PageFile) -> PageResult {
+    let line = html.lines().position(|line| line.contains(char::REPLACEMENT_CHARACTER)).map(|index| index as u64 + 1);
+    let problem = Problem::new(ProblemKind::Invalid, "the page is not valid UTF-8").help("save the page as UTF-8");
+    PageResult { file: file.label.clone(), problems: vec![(line, problem)], ..PageResult::default() }
 }
 
 /// Most pages need no parsing. Only whole words count, because every page may load `monscope-blocks.js`.

@@ -89,6 +89,7 @@ phrases! {
     // `www/element/telling.js` has a copy of these three, and uses their translations.
     DecodeInvalid = "line {line} is not valid UTF-8; save the file as UTF-8",
     DecodeInvalidUtf16 = "line {line} is not valid UTF-16; save the file as UTF-8",
+    DecodeBinary = "this is a binary file, or UTF-16 without a byte order mark; save the file as UTF-8 text",
     DecodeZeroByte = "line {line} has a zero byte, as in UTF-16 without a byte order mark; save the file as UTF-8",
 
     // Notes on assumptions and unreadable input.

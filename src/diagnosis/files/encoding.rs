@@ -152,10 +152,10 @@ mod tests {
             (b"%PDF-1.7\n", Phrase::GivenPdf),
             (b"{\\rtf1\\ansi monitors 5}", Phrase::GivenDocument),
             (&monmap, Phrase::GivenMonmap),
-            (&[0; 100], Phrase::GivenBinary),
         ] {
             assert_eq!(decode(bytes), Err(DocError::new(Position::NOWHERE, unsupported_message(phrase))), "{phrase:?}");
         }
+        assert_eq!(decode(&[0; 100]), Err(DocError::new(Position::NOWHERE, Phrase::DecodeBinary)));
         assert!(decode(b"BM stands for big map\n").is_ok());
     }
 }

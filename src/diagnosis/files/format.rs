@@ -50,10 +50,7 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     if !looks_binary(head, is_complete) {
         return Format::Text;
     }
-    if has_utf16_word(head) {
-        return Format::Unsupported(Phrase::DecodeZeroByte.with("line", 1_u64));
-    }
-    Format::Unsupported(unsupported_message(Phrase::GivenBinary))
+    Format::Unsupported(Phrase::DecodeBinary.into())
 }
 
 /// Whether more than an eighth of the bytes are control characters that text does not have.
@@ -119,9 +116,4 @@ fn is_monmap(bytes: &[u8]) -> bool {
 
     let has_valid_versions = (3..=30).contains(version) && (1..=*version).contains(compat_version);
     has_valid_versions && u32::from_le_bytes(*length) as usize == contents.len() && contents.len() > 16
-}
-
-/// Whether four ASCII characters alternate with zero bytes, as in UTF-16. This selects only the error message.
-fn has_utf16_word(head: &[u8]) -> bool {
-    head.windows(8).any(|word| word.chunks(2).all(|unit| matches!(unit, [b' '..=b'~', 0])))
 }

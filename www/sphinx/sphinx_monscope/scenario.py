@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import json
 import re
 import unicodedata
@@ -16,21 +15,17 @@ QUESTION = re.compile(r'(?im)^[^\w\n#]*asks?\b|[{,]\s*"asks?"\s*:\s*[\[{]')
 
 
 def decode(content: bytes) -> str:
-    """Decodes UTF-8, or UTF-16 with a byte order mark. The `ValueError` names the first line with invalid bytes."""
-    encoding = "utf-16" if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8"
-    problem = ""
+    """Decodes UTF-8. The `ValueError` names the first line with invalid bytes."""
     try:
-        text = content.decode(encoding)
+        text = content.decode("utf-8-sig")
     except UnicodeDecodeError as error:
-        text = content[: error.start].decode(encoding)
-        problem = "is not valid UTF-8"
-    if "\0" in text:
-        text = text.partition("\0")[0]
-        problem = "has a zero byte, as in UTF-16 without a byte order mark"
+        line = len(error.object[: error.end].splitlines())
+        raise ValueError(f"line {line} is not valid UTF-8; save the file as UTF-8") from error
 
-    lines = re.split(r"\r*\n|\r", text.removeprefix("\ufeff"))
-    if problem:
-        raise ValueError(f"line {len(lines)} {problem}; save the file as UTF-8")
+    lines = re.split(r"\r*\n|\r", text)
+    for number, line_text in enumerate(lines, 1):
+        if "\0" in line_text:
+            raise ValueError(f"line {number} has a zero byte, as in UTF-16; save the file as UTF-8")
     return "\n".join(lines)
 
 

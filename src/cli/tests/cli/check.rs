@@ -175,11 +175,9 @@ fn figures_in_inert_markup_and_in_the_bundled_manual_are_skipped() {
 fn pages_are_decoded_and_their_text_is_printed_safely() {
     let (project, start) = (Project::new(), format!("{FIGURE}<a href=#f data-mon=a>"));
     project.write("site/guide/index.html", encode_utf16(&format!("{start}选举"))).check("site", 0, &["\"选举\""]);
-    project.write_page([b"<meta charset='latin1'>", start.as_bytes(), b"caf\xe9"].concat()).check(
-        "site",
-        0,
-        &["\"café\""],
-    );
+    project.write_page([b"<meta charset='latin1'>", start.as_bytes(), b"caf\xe9"].concat());
+    project.check("site", 2, &["the page is not valid UTF-8", "save the page as UTF-8"]);
+    project.write_page(b"<meta charset='latin1'>A page without a figure: caf\xe9").check("site", 0, &[]);
     let key = "AQAAAAAAAAAAABAAAAAAAAAAAAAAAAAAAAAAAA==";
     project.write_page(format!("{FIGURE}<a href=#f data-do='kill {key}'>\u{1b}[2J {key}</a>"));
     for args in ["site", "site --format json"] {
