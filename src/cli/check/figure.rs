@@ -50,6 +50,11 @@ fn read_scenario(figure: &Figure, resolver: &Resolver, problems: &mut Vec<Proble
 
     // A byte order mark selects UTF-16.
     let (text, ..) = UTF_8.decode(&bytes);
+    if let Some(index) = text.lines().position(|line| line.contains(char::REPLACEMENT_CHARACTER)) {
+        let message = format!("`{}`: line {} has U+FFFD, which elements refuse", urls::display(src), index + 1);
+        return Err(Problem::new(ProblemKind::Invalid, message).in_attribute("src").help("retype that character"));
+    }
+
     // An empty file must not select the default scenario.
     Ok(if text.is_empty() { "#".to_owned() } else { text.into_owned() })
 }

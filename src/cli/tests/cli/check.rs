@@ -172,6 +172,13 @@ fn figures_in_inert_markup_and_in_the_bundled_manual_are_skipped() {
 }
 
 #[test]
+fn a_file_that_an_element_refuses_for_a_replacement_character_is_invalid() {
+    let project = Project::new();
+    project.write("site/guide/own.txt", "monitors 3\ntitle caf\u{fffd}");
+    project.write_page("<mon-figure src=own.txt></mon-figure>").check("site", 2, &["line 2 has U+FFFD"]);
+}
+
+#[test]
 fn pages_are_decoded_and_their_text_is_printed_safely() {
     let (project, start) = (Project::new(), format!("{FIGURE}<a href=#f data-mon=a>"));
     project.write("site/guide/index.html", encode_utf16(&format!("{start}选举"))).check("site", 0, &["\"选举\""]);
