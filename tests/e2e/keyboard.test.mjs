@@ -229,3 +229,46 @@ test("a definition that closes leaves its sentence in view", () =>
     await page.button("Pause the run").focus();
     await page.until(async () => !(await isScrolled()), "the panel is back where it was");
   }));
+
+/** Presses keys with Alt, Ctrl or Cmd on every control, and returns those that the page takes. Runs in the page. */
+function takenKeys() {
+  const root = document.querySelector("mon-scope").shadowRoot;
+  const keys = "ArrowLeft ArrowRight ArrowUp ArrowDown Home End PageDown Enter Escape Tab k".split(" ");
+  const taken = new Set();
+  for (const control of root.querySelectorAll("button, a, [tabindex], [type=range]")) {
+    for (const modifier of ["altKey", "ctrlKey", "metaKey"]) {
+      for (const key of keys) {
+        const init = { key, [modifier]: true, bubbles: true, composed: true, cancelable: true };
+        const event = new KeyboardEvent("keydown", init);
+        let hasArrived = false;
+        const onKey = () => (hasArrived = true);
+        const focusBefore = root.activeElement;
+        document.addEventListener("keydown", onKey);
+        control.dispatchEvent(event);
+        document.removeEventListener("keydown", onKey);
+        const isTaken = event.defaultPrevented || !hasArrived || root.activeElement !== focusBefore;
+        if (isTaken) taken.add(`${control.ariaLabel ?? control.textContent}: ${modifier}`);
+      }
+    }
+  }
+  return [...taken];
+}
+
+test("keys with Alt, Ctrl or Cmd are left to the browser", () =>
+  withPage({}, async (app) => {
+    await app.open("?scenario=leader-dies&t=19438&autoplay=0");
+    const tab = (name) => () => app.region.getByRole("tab", { name }).click();
+    const looks = {
+      log: tab("Log"),
+      sequence: tab("Sequence"),
+      "a monitor's menu": () => app.monitor("b").click({ button: "right" }),
+      "the Share menu": () => app.button("Share").click(),
+      settings: () => app.button(/5 monitors/).click(),
+      "the Learn list": () => app.gallery(),
+    };
+    for (const [name, look] of Object.entries(looks)) {
+      await look();
+      assert.deepEqual(await app.page.evaluate(takenKeys), [], name);
+      await app.page.keyboard.press("Escape");
+    }
+  }));

@@ -7,6 +7,7 @@ mod fetch;
 pub(super) mod host;
 pub(super) mod icon;
 mod js_value;
+pub(super) mod keys;
 pub(super) mod print;
 pub(super) mod scripts;
 pub(super) mod site;

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::menu_position::{highlight_message, link_element, position_menu};
 use crate::page::browser::host::focus;
+use crate::page::browser::keys::{block_shortcut, plain_key};
 use crate::page::browser::{SizeObserver, icon, use_element};
 use crate::page::experiments::what_if;
 use crate::page::panels::votes::vote_buttons;
@@ -372,8 +373,8 @@ fn message_list(
 
 /// Handles menu navigation, and keeps the keys from triggering the page's shortcuts.
 fn on_key(page: &PageHandle, event: KeyboardEvent) {
-    event.stop_propagation();
-    let key = event.key();
+    block_shortcut(&event);
+    let Some(key) = plain_key(&event) else { return };
     let should_close = matches!(key.as_str(), "Escape" | "Tab");
     let next_item = event.target_dyn_into().and_then(|current_item: Element| item_for_key(&current_item, &key));
 

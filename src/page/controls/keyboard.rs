@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::toolbar::{HEAL_KEY, MESSAGE_LIST_KEY, TOOLS, UNDO_KEY, offers_tool};
 use super::transport::{SPEEDS_MILLI, toggle_playback};
 use crate::page::browser::host::focus;
+use crate::page::browser::keys::shortcut_key;
 use crate::page::dialogs::help::{PASTE_KEY, PRESENTER_MODE_KEY};
 use crate::page::navigation::open_mode;
 use crate::page::stage::monitor_at;
@@ -18,10 +19,8 @@ use crate::page::{panels, story};
 
 /// Runs the shortcut for a key press. `is_keyboard_focus` says whether the user moved the focus with the keyboard.
 pub(crate) fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) {
-    let key = event.key();
-    let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
-    let is_undo = !event.alt_key() && !event.shift_key() && key == "z";
-    if event.default_prevented() || (has_modifier && !is_undo) {
+    let Some(key) = shortcut_key(&event) else { return };
+    if event.default_prevented() {
         return;
     }
     let Some(target) = event.target_dyn_into::<Element>() else {

@@ -7,6 +7,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::unstored::UnstoredNotice;
+use crate::page::browser::keys::plain_key;
 use crate::page::browser::{icon, listen, use_element};
 use crate::page::stage::svg::line;
 use crate::page::state::{Change, PageHandle};
@@ -91,8 +92,7 @@ fn Progress(props: &ProgressProps) -> Html {
     use_element(&node, (), move |node: Element| {
         let app_root = node.closest(".monscope").ok()??;
         Some(listen(&app_root, &["keydown"], move |event| {
-            let is_escape = |event: &KeyboardEvent| event.key() == "Escape";
-            if event.dyn_ref().is_some_and(is_escape) {
+            if event.dyn_ref().and_then(plain_key).as_deref() == Some("Escape") {
                 event.prevent_default();
                 on_cancel.emit(());
             }

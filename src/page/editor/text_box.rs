@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::field::EditorField;
 use super::layer::{CodeLine, LineProps, reveal_in_editor, reveal_line};
+use crate::page::browser::keys::plain_key;
 use crate::page::browser::{has_coarse_pointer, listen, use_element};
 use crate::page::state::PageHandle;
 
@@ -80,10 +81,16 @@ impl HistoryStep {
         match char::from_u32(event.key_code())? {
             'Z' if event.shift_key() => Some(Self::Redo),
             'Z' => Some(Self::Undo),
-            'Y' if event.ctrl_key() => Some(Self::Redo),
+            'Y' if event.ctrl_key() && !event.shift_key() => Some(Self::Redo),
             _ => None,
         }
     }
+}
+
+/// Recognizes Ctrl+Space.
+fn is_completion_shortcut(event: &KeyboardEvent) -> bool {
+    let has_other_modifier = event.shift_key() || event.alt_key() || event.meta_key();
+    event.key() == " " && event.ctrl_key() && !has_other_modifier
 }
 
 /// The state shared by the text box's event handlers.
@@ -152,17 +159,21 @@ impl Controller {
             return;
         }
 
+        if is_completion_shortcut(&event) {
+            self.update_suggestions(true);
+            event.prevent_default();
+            return;
+        }
+
         self.on_suggestion_key(&event);
     }
 
-    /// Opens, navigates or closes the suggestion list. A key that the list does not use keeps its default action.
+    /// Navigates or closes the suggestion list. A key that the list does not use keeps its default action.
     fn on_suggestion_key(&self, event: &KeyboardEvent) {
-        // Apart from Ctrl+Space, the list handles only keys without a modifier.
-        let has_modifier = event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key();
-        let popup = if has_modifier { None } else { (*self.suggestions).clone() };
+        let key = plain_key(event).unwrap_or_default();
+        let popup = if event.shift_key() { None } else { (*self.suggestions).clone() };
         let selected_index = popup.as_ref().and_then(Suggestions::selected_index);
-        match (event.key().as_str(), popup, selected_index) {
-            (" ", ..) if event.ctrl_key() => self.update_suggestions(true),
+        match (key.as_str(), popup, selected_index) {
             ("ArrowDown", Some(popup), _) => self.suggestions.set(Some(popup.choose_next())),
             ("ArrowUp", Some(popup), _) => self.suggestions.set(Some(popup.choose_previous())),
             ("Tab", _, Some(index)) => self.accept_suggestion(index),

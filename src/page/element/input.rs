@@ -5,8 +5,11 @@ use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, PointerEvent};
 
+use crate::page::browser::keys::plain_key;
+
 /// The elements that use every key.
 const EDITORS: &str = "dialog, textarea, select, input:not([type=range], [type=checkbox], [type=radio])";
+const TEXT_FIELDS: &str = "textarea, input:not([type=range], [type=checkbox], [type=radio])";
 const BUTTONS: &str = "button, summary, [type=checkbox], [type=radio]";
 /// The elements that slide or scroll.
 const MOVABLE: &str = "input, .code-pane, .sequence, [role=tabpanel]";
@@ -34,16 +37,17 @@ fn is_used(event: &Event) -> bool {
 }
 
 fn is_key_used(event: &KeyboardEvent, target: &Element) -> bool {
-    let key = event.key();
+    let Some(key) = plain_key(event) else {
+        // In a text field on macOS, Option types a character or moves by a word.
+        let edits_text = !event.ctrl_key() && !event.meta_key() && is_inside(target, TEXT_FIELDS);
+        return event.default_prevented() || edits_text;
+    };
     // A presenter's remote must always reach the deck.
     if key == "PageDown" || key == "PageUp" {
         return false;
     }
     if event.default_prevented() {
         return true;
-    }
-    if event.ctrl_key() || event.meta_key() {
-        return false;
     }
     // A dialog of the host page needs these two.
     if key == "Escape" || key == "Tab" {

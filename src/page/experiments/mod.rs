@@ -16,6 +16,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::icon;
+use super::browser::keys::{block_shortcut, plain_key};
 use super::state::{Change, Experiment, PageHandle, use_page, use_run};
 use super::widgets::{icon_button, on_tab_list_key, use_popup_focus};
 use compare::CompareForm;
@@ -94,11 +95,12 @@ fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
     let tabs = Experiment::ALL.into_iter().filter(|experiment| *experiment == tab || !page.run.story().is_shown());
 
     let onkeydown = page.callback(|page, event: KeyboardEvent| {
+        let key = plain_key(&event);
         // Space still pauses the run beside the sheet.
-        if event.key() != " " {
-            event.stop_propagation();
+        if key.as_deref() != Some(" ") {
+            block_shortcut(&event);
         }
-        if event.key() == "Escape" {
+        if key.as_deref() == Some("Escape") {
             page.dispatch(Change::Experiment(None));
         }
     });

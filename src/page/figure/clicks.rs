@@ -9,6 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Controller, callback, use_controller};
+use crate::page::browser::keys::plain_key;
 use crate::page::stage::monitor_at;
 use crate::page::stage::ring::Ring;
 
@@ -63,7 +64,7 @@ pub(super) fn on_key_down(controller: &Rc<Controller>) -> Option<Callback<Keyboa
 
     Some(callback(controller, |controller, event: KeyboardEvent| {
         let Some(mon) = target_monitor(&event) else { return };
-        if !matches!(event.key().as_str(), "Enter" | " ") {
+        if !matches!(plain_key(&event).as_deref(), Some("Enter" | " ")) {
             return;
         }
 

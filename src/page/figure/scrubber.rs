@@ -11,6 +11,7 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::{Controller, ControllerProps, callback, use_controller};
+use crate::page::browser::keys::plain_key;
 use crate::page::browser::use_element;
 use crate::page::state::{RunHandle, UpdateRate};
 use crate::page::widgets::Slider;
@@ -97,14 +98,12 @@ fn on_change(controller: &Controller, position: usize) {
 
 /// Seeks to the previous or next phase when an arrow key is pressed.
 fn on_key(controller: &Controller, event: KeyboardEvent) {
-    if event.alt_key() || event.meta_key() {
-        return;
-    }
+    let Some(key) = plain_key(&event) else { return };
 
     let clip = controller.clip();
     let now = controller.run.now();
     let mut segment_starts = clip.segments().iter().map(|segment| segment.start);
-    let target_time = match event.key().as_str() {
+    let target_time = match key.as_str() {
         "ArrowRight" | "ArrowUp" => segment_starts.find(|start| *start > now).unwrap_or(clip.end()),
         "ArrowLeft" | "ArrowDown" => segment_starts.rfind(|start| *start < now).unwrap_or(clip.start()),
         _ => return,

@@ -13,6 +13,7 @@ use yew::prelude::*;
 use super::PanelEntry;
 use super::event_details::{breakpoint_button, select_event};
 use crate::page::browser::host::set_scroll_top;
+use crate::page::browser::keys::plain_key;
 use crate::page::browser::{SizeObserver, has_coarse_pointer, use_element};
 use crate::page::stage::svg;
 use crate::page::state::{PageHandle, RunHandle, use_page, use_run};
@@ -322,7 +323,7 @@ fn on_key(
     let list = list.clone();
     let on_select = on_select.clone();
     Callback::from(move |key_event: KeyboardEvent| {
-        let key_name = key_event.key();
+        let Some(key_name) = plain_key(&key_event) else { return };
         if let Some(&(_, target_row, target_event)) = target_by_key.iter().find(|(name, ..)| *name == key_name) {
             keyboard_event.set(target_event);
             reveal_row(&list, target_row);

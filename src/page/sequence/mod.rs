@@ -15,6 +15,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::host::scroll_down_by;
+use super::browser::keys::plain_key;
 use super::browser::{SizeObserver, has_coarse_pointer, rendered_scale, use_element};
 use super::stage::canvas::{measure_text_scale, read_palette};
 use super::state::{RunHandle, use_run};
@@ -217,7 +218,7 @@ fn on_row_activate(
 fn render_row(area: &SequenceArea, width: f32, is_current: bool, on_activate: Callback<()>) -> Html {
     let onclick = on_activate.reform(|_: MouseEvent| ());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
+        if matches!(plain_key(&event).as_deref(), Some("Enter" | " ")) {
             event.prevent_default();
             on_activate.emit(());
         }

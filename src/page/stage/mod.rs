@@ -20,6 +20,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::host::{focus, focus_without_scrolling};
+use super::browser::keys::plain_key;
 use super::browser::{has_coarse_pointer, local_position};
 use super::state::{
     CODE_TAB, Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, View, use_page, use_run,
@@ -229,11 +230,12 @@ fn link_at(target: &Element) -> Option<(MonId, MonId)> {
 fn on_key(on_monitor_click: &Callback<MonId>) -> Callback<KeyboardEvent> {
     let on_monitor_click = on_monitor_click.clone();
     Callback::from(move |event: KeyboardEvent| {
+        let Some(key) = plain_key(&event) else { return };
         let target = event.target_dyn_into::<Element>();
         let Some(mon) = target.as_ref().and_then(monitor_at) else {
             return;
         };
-        match event.key().as_str() {
+        match key.as_str() {
             "Enter" => {
                 event.prevent_default();
                 event.stop_propagation();

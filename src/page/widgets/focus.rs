@@ -8,6 +8,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::page::browser::host::{focus, shadow_root};
+use crate::page::browser::keys::plain_key;
 
 /// Returns the focused element in the shadow root that contains `element`.
 fn active_element(element: &Element) -> Option<Element> {
@@ -26,7 +27,7 @@ pub(crate) fn sibling_buttons(button: &Element) -> Option<(Vec<Element>, usize)>
 /// Returns the list item that an arrow key, Home or End moves to, wrapping around. Returns `None` for other keys.
 pub(crate) fn arrow_key_target(event: &KeyboardEvent) -> Option<Element> {
     let (items, index) = sibling_buttons(&event.target_dyn_into()?)?;
-    let target_index = match event.key().as_str() {
+    let target_index = match plain_key(event)?.as_str() {
         "ArrowRight" | "ArrowDown" => index + 1,
         "ArrowLeft" | "ArrowUp" => index + items.len() - 1,
         "Home" => 0,

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::focus::{arrow_key_target, keep_focus, use_popup_focus};
 use crate::page::browser::host::focus;
+use crate::page::browser::keys::{block_shortcut, plain_key};
 use crate::page::browser::{Icon, set_position, use_element};
 use crate::page::state::{Change, Menu, PageHandle, use_page};
 
@@ -83,8 +84,8 @@ pub(crate) fn menu_item(label: &str, onclick: Callback<MouseEvent>) -> Html {
 
 /// Handles menu navigation, and keeps the keys from triggering the page's shortcuts.
 fn on_key(page: &PageHandle, event: KeyboardEvent) {
-    event.stop_propagation();
-    if matches!(event.key().as_str(), "Escape" | "Tab") {
+    block_shortcut(&event);
+    if matches!(plain_key(&event).as_deref(), Some("Escape" | "Tab")) {
         page.dispatch(Change::CloseMenu);
     } else {
         focus(arrow_key_target(&event));

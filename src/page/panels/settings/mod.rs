@@ -16,6 +16,7 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::page::browser::host::focus;
+use crate::page::browser::keys::{block_shortcut, plain_key};
 use crate::page::state::{Change, Notice, PageHandle, use_page, use_run};
 use crate::page::widgets::use_popup_focus;
 use view::SettingsForm;
@@ -97,11 +98,12 @@ fn SettingsSheet(props: &SettingsSheetProps) -> Html {
     use_popup_focus(&node, (), "h2");
 
     let onkeydown = page.callback(|page, event: KeyboardEvent| {
+        let key = plain_key(&event);
         // Space still pauses the run beside the sheet.
-        if event.key() != " " {
-            event.stop_propagation();
+        if key.as_deref() != Some(" ") {
+            block_shortcut(&event);
         }
-        if event.key() == "Escape" {
+        if key.as_deref() == Some("Escape") {
             page.dispatch(Change::ShowSettings(false));
         }
     });

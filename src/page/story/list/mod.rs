@@ -16,6 +16,7 @@ use yew::prelude::*;
 
 use super::effects::focus_story;
 use crate::page::browser::host::{SelectionDirection, focus, select_text, shadow_root};
+use crate::page::browser::keys::plain_key;
 use crate::page::browser::{confirm, has_coarse_pointer};
 use crate::page::state::{Change, PageHandle, RunHandle, View, use_page};
 pub(super) use item::primer_link;
@@ -225,6 +226,7 @@ fn focus_lesson(run: &RunHandle, root: Option<Element>) {
 
 /// Up and Down move between the search field and the entries. Typing anywhere searches.
 fn on_key(event: KeyboardEvent) {
+    let Some(key) = plain_key(&event) else { return };
     let Some(target) = event.target_dyn_into::<Element>() else { return };
     let Ok(Some(list)) = target.closest(".learn") else { return };
     // The search field comes first, and then the link of each entry.
@@ -233,7 +235,7 @@ fn on_key(event: KeyboardEvent) {
     let focused_index =
         (0..focusable_nodes.length()).find(|index| focusable_at(*index).as_ref() == Some(&target)).unwrap_or(0);
 
-    match event.key().as_str() {
+    match key.as_str() {
         "ArrowDown" => {
             event.prevent_default();
             focus(focusable_at(focused_index + 1));
@@ -242,7 +244,7 @@ fn on_key(event: KeyboardEvent) {
             event.prevent_default();
             focus(focusable_at(focused_index.saturating_sub(1)));
         }
-        key if is_visible_character(key) && !event.ctrl_key() && !event.meta_key() => {
+        key if is_visible_character(key) => {
             // Keep the key from the page's shortcuts.
             event.stop_propagation();
             focus(focusable_at(0));

@@ -4,6 +4,7 @@ use monscope_core::view::{Direction, SkipUnit};
 use web_sys::KeyboardEvent;
 
 use super::TimelineController;
+use crate::page::browser::keys::plain_key;
 use crate::page::state::{Change, PageHandle};
 use crate::page::timeline::canvas::TimelineRenderer;
 
@@ -16,12 +17,8 @@ const ZOOM_OUT_MILLI: u64 = 667;
 
 impl TimelineController {
     pub(super) fn on_key(&self, event: &KeyboardEvent) {
-        let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
-        if has_modifier {
-            return;
-        }
-
-        let is_handled = self.handle_key(&event.key(), event.shift_key());
+        let Some(key) = plain_key(event) else { return };
+        let is_handled = self.handle_key(&key, event.shift_key());
         if is_handled {
             event.prevent_default();
             event.stop_propagation();
