@@ -37,9 +37,15 @@ export const STORAGE_STATES = {
   blocked: (app) => app.page.context().addInitScript(block),
 };
 
-/** Whether the browser would ask before leaving the page. */
+/** Whether the browser would ask before leaving the page. Chrome before 119 also needs `returnValue`. */
 export const asksBeforeLeaving = (app) =>
-  app.page.evaluate(() => !window.dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  app.page.evaluate(() => {
+    const event = new Event("beforeunload", { cancelable: true });
+    Object.defineProperty(event, "returnValue", { value: "", writable: true });
+    const isCanceled = !window.dispatchEvent(event);
+    if (isCanceled !== Boolean(event.returnValue)) throw new Error("only some browsers would ask before leaving");
+    return isCanceled;
+  });
 
 /** Accepts the browser's questions, and returns the growing list of their types. */
 export function watchQuestions(app) {

@@ -1,6 +1,7 @@
 //! Tells the user about work that is only in memory, and asks before they leave it behind.
 
 use gloo_events::{EventListener, EventListenerOptions};
+use js_sys::Reflect;
 use monscope_core::storage::{Backend, Policy, Work};
 use monscope_core::text::Phrase;
 use web_sys::window;
@@ -79,6 +80,8 @@ fn use_leave_guard(page: &PageHandle, is_needed: bool) {
             storage.retry();
             if !storage.unstored_work().is_empty() {
                 event.prevent_default();
+                // Chrome and Edge before 119 ask only if this is set.
+                let _ = Reflect::set(event, &"returnValue".into(), &true.into());
             }
         };
 
