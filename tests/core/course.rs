@@ -48,14 +48,20 @@ fn play_and_list_unmet(mut player: Player) -> Vec<String> {
 
 /// A run in which the learner gives this answer to every question, or the last answer if there are fewer.
 fn player_with_answer(scenario: &Scenario, answer: usize) -> Player {
+    let (_, player) = lesson_with_answer(scenario, answer);
+    player
+}
+
+fn lesson_with_answer(scenario: &Scenario, answer: usize) -> (Lesson, Player) {
     let choice = |(index, question): (usize, &Question)| match scenario.is_task(index) {
         true => String::new(),
         false => answer.min(question.answers.len() - 1).to_string(),
     };
     let bookmark: Vec<String> = scenario.questions.iter().enumerate().map(choice).collect();
     let mut player = Player::new(scenario.clone());
-    Lesson::new(scenario).resume(&bookmark.join(","), &mut player);
-    player
+    let mut lesson = Lesson::new(scenario);
+    lesson.resume(&bookmark.join(","), &mut player);
+    (lesson, player)
 }
 
 #[test]
@@ -123,6 +129,33 @@ fn the_run_plays_the_action_that_the_learner_chooses() {
     assert_eq!([lane_count(&added), lane_count(&at(2, 1, 164))], [7, 5]);
     assert_eq!(at(12, 0, 119).world().leader(), None, "`ceph mon add` ends the quorum");
     assert!(at(12, 1, 119).world().leader().is_some());
+}
+
+#[test]
+fn every_task_starts_from_the_same_cluster_whatever_the_answers() {
+    for (name, scenarios) in lessons() {
+        let scenario = &scenarios[0];
+        let checked_run = Player::new(scenario.clone());
+        let answer_count = scenario.questions.iter().map(|question| question.answers.len()).max().unwrap_or(0);
+
+        for answer in 0..answer_count {
+            for task_index in (0..scenario.questions.len()).filter(|index| scenario.is_task(*index)) {
+                let (mut lesson, mut player) = lesson_with_answer(scenario, answer);
+                let answered_script = player.script().to_vec();
+                let mut restart_with = |command| {
+                    lesson.handle(command, &mut player, false).expect("the command applies");
+                    player = Player::new(player.rerun_scenario(false));
+                    lesson.attach(&mut player);
+                    (player.script().to_vec(), lane_count(&player))
+                };
+
+                let (script, monitor_count) = restart_with(Command::StartTask(task_index));
+                assert_eq!(monitor_count, lane_count(&checked_run), "{name}, answer {answer}");
+                assert_eq!(script, checked_run.script(), "{name}, answer {answer}");
+                assert_eq!(restart_with(Command::Return).0, answered_script, "{name}, answer {answer}");
+            }
+        }
+    }
 }
 
 #[test]

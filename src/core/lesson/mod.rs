@@ -304,15 +304,18 @@ impl Lesson {
         player.hold_at_question_from(question_time);
     }
 
-    /// Applies the existing answers and the task's goal to a new player of the same scenario. See [`Plan::restart`].
+    /// Applies the task's goal, or else the existing answers, to a new player of the same scenario. See
+    /// [`Plan::restart`].
     pub fn attach(&mut self, player: &mut Player) {
-        for (question_index, answer) in &self.answers {
-            if let Some(answer) = answer {
-                player.schedule_answer_actions(*question_index, *answer);
-            }
-        }
         if let Some(attempt) = &mut self.task_attempt {
+            // A task's text and goal describe the run of the correct answers, so the learner's answers do not apply.
             attempt.watch_goal(player);
+        } else {
+            for (question_index, answer) in &self.answers {
+                if let Some(answer) = answer {
+                    player.schedule_answer_actions(*question_index, *answer);
+                }
+            }
         }
         self.pause_at_unanswered_question(player);
     }
