@@ -2,7 +2,7 @@
 
 use monscope_core::editor::Draft;
 use monscope_core::input::read;
-use monscope_core::lesson::{Command, Lesson, Phase, TaskStatus, goal_verdict};
+use monscope_core::lesson::{Command, GoalVerdict, Lesson, MAX_GOAL_STEPS, Phase, TaskStatus};
 use monscope_core::lint::{Linter, Severity};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{ExpectationStatus, Player};
@@ -112,7 +112,11 @@ fn passes(scenario: &Scenario) -> bool {
 }
 
 fn verdict(shared: &Shared) -> String {
-    goal_verdict(&read(&shared.text).expect("a scenario")).expect("a verdict").text(Lang::En)
+    verdict_on(&shared.text, Lang::En)
+}
+
+fn verdict_on(text: &str, lang: Lang) -> String {
+    GoalVerdict::of(&read(text).expect("a scenario"), MAX_GOAL_STEPS, lang).expect("a verdict").line(lang)
 }
 
 #[test]
@@ -164,7 +168,7 @@ fn the_goal_is_checked_at_the_moment_of_the_solution_even_after_a_reload() {
     let draft = Draft::new("monitors 3", &Scenario::of(3));
     let shared = attempt.share(Some(&draft));
     assert_eq!(shared.scenario.expects.iter().map(|expect| expect.when.time()).collect::<Vec<_>>(), [solved_at]);
-    assert!(verdict(&shared).starts_with("Goal met: `expect at "), "{}", shared.text);
+    assert!(verdict(&shared).starts_with("Goal met. The attempt reached the goal `leader b` at "), "{}", shared.text);
 }
 
 #[test]
@@ -175,7 +179,38 @@ fn a_goal_that_a_forbidden_action_has_reached_is_rejected_with_the_reason() {
     let shared = attempt.share(None);
     assert!(shared.text.starts_with("# Not solved: this task does not allow the “Kill” action.\n"));
     assert!(shared.text.contains("expect at 40s leader 1\nexpect at 40s never victories >= 0\n"), "{}", shared.text);
-    assert_eq!(verdict(&shared), "Goal not met: the attempt did not reach it within the task's rules.");
+    assert_eq!(verdict(&shared), "Goal not met. The attempt used the “Kill” action, which the task does not allow.");
+}
+
+#[test]
+fn the_verdict_names_the_real_reason() {
+    let forbidden = "The attempt used the “Kill” action, which the task does not allow.";
+    let over_limit = "The attempt used too many actions. The limit is 1.";
+    for (task, seconds, reason) in [
+        ("\"leader b\"*\nforbid kill", 10, forbidden),
+        ("\"leader b\"*\nonly pause", 40, forbidden),
+        ("\"leader b\"*\nlimit 1", 10, over_limit),
+        ("\"leader b\"*\nlimit 1", 40, over_limit),
+        ("\"leader b\"*\nrequire pause c", 40, "The attempt did not use `pause c`, which the task requires."),
+        ("\"leader c\"*", 40, "The goal is `leader c`, but at 40 s, mon.b is the leader, and the quorum is b c."),
+        (
+            "\"never leader b\"*",
+            40,
+            "The goal is `never leader b`, but at 40 s, mon.b is the leader, and the quorum is b c.",
+        ),
+        ("\"state c probing\"*", 40, "The goal is `state c probing`, but at 40 s, `state c` is peon."),
+    ] {
+        let mut attempt = attempt_at(&format!("\"Go.\" {task}"));
+        attempt.act(Action::Kill(vec![MonId(0)]));
+        attempt.act(Action::Heal(None));
+        attempt.player.seek(Time::from_ms(seconds * 1_000));
+
+        // The page saves a dropped file as the text of its scenario.
+        let saved_text = read(&attempt.share(None).text).expect("a scenario").to_text();
+        assert_eq!(verdict_on(&saved_text, Lang::En), format!("Goal not met. {reason}"), "{task}");
+        let chinese = verdict_on(&saved_text, Lang::Zh);
+        assert!(!["Kill", "Not solved", "attempt"].iter().any(|word| chinese.contains(word)), "{chinese}");
+    }
 }
 
 #[test]
@@ -221,7 +256,7 @@ fn acting_on_a_failed_hand_in_does_not_make_it_pass() {
     let mut reopened = Attempt { lesson: Lesson::new(&hand_in), player: Player::new(hand_in), task_index: 0 };
     reopened.player.seek(Time::from_ms(5_000));
     reopened.act(Action::Kill(vec![MonId(2)]));
-    assert_eq!(verdict(&reopened.share(None)), "Goal not met: `expect at 9s leader b`");
+    assert!(verdict(&reopened.share(None)).starts_with("Goal not met. The goal is `leader b`, but at 9 s, "));
 }
 
 #[test]

@@ -121,9 +121,14 @@ for (const [state, prepare] of Object.entries(STORAGE_STATES)) {
 
       const teacher = await new MonscopePage(await app.page.context().newPage(), app.origin).open();
       await teacher.drop(solved.text, solved.name);
-      await expectText(teacher, /^Goal met: expect at \S+ leader b$/);
+      await expectText(teacher, /^Goal met\s*The attempt reached the goal leader b at \S+\ss\.$/);
       await teacher.drop(failed.text, failed.name);
-      await expectText(teacher, /^Goal not met/);
+      const reason = /^Goal not met\s*The attempt used the “Kill” action, which the task does not allow\.$/;
+      await expectText(teacher, reason);
+      if (state === "working") {
+        await teacher.page.reload();
+        await expectText(teacher, reason);
+      }
       app.assertNoComplaints();
     }));
 }

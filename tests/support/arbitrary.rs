@@ -439,6 +439,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
                     compare: Vec::new(),
                     origin: run_settings.3,
                     import_remarks: Vec::new(),
+                    unsolved_comment: None,
                     engine: run_settings.4,
                 };
                 if cluster.6.3 {

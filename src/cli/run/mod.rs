@@ -12,6 +12,7 @@ use std::io::{self, BufWriter, IsTerminal};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use monscope_core::lesson::GoalVerdict;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::text::Lang;
@@ -94,6 +95,11 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
                 }
             };
             drop(progress);
+            if !outcome.passed()
+                && let Some(verdict) = goal_verdict(&player, lang)
+            {
+                output::error(verdict.line(lang));
+            }
             outcome
         }
         Format::Text => {
@@ -106,4 +112,13 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
 
     outcome.report_problems(lang);
     Ok(if outcome.passed() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// Returns the verdict that the page shows on a hand-in, if the run has reached the time of its goal.
+fn goal_verdict(player: &Player, lang: Lang) -> Option<GoalVerdict> {
+    let scenario = player.scenario();
+    if player.now() < scenario.expects.last()?.when.time() {
+        return None;
+    }
+    GoalVerdict::of(scenario, usize::MAX, lang).filter(|verdict| verdict.is_met.is_some())
 }

@@ -143,6 +143,9 @@ pub(super) fn summarize(player: &mut Player, end: Option<Time>, lang: Lang, prog
         report.line(WARNING, caveat);
     }
     write_expectation_counts(&mut report, &outcome, lang);
+    if let Some(verdict) = super::goal_verdict(player, lang) {
+        report.line(if verdict.is_met == Some(true) { SUCCESS } else { FAILURE }, verdict.line(lang));
+    }
 
     write_comparison(&mut report, player, &mut outcome, lang);
     (outcome, report)

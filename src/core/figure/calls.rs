@@ -1,10 +1,10 @@
 //! Finds the decisions in which a monitor calls one of Ceph's functions.
 
 use super::spec::attribute_error;
-use crate::lint::claim::seconds;
 use crate::mon::branches::Procedure;
 use crate::mon::{Edition, MonId, Span, Time};
 use crate::player::Player;
+use crate::player::culprit::seconds;
 use crate::scenario::links::page_options::parse_monitor;
 use crate::scenario::syntax::{DocError, Position};
 use crate::scenario::{By, Scenario};

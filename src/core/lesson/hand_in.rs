@@ -4,15 +4,13 @@ use super::{Lesson, TaskStatus};
 use crate::mon::Time;
 use crate::player::{Breakpoint, ExpectationStatus, Player};
 use crate::scenario::{By, Condition, Expect, Scenario, When, limits, parse};
-use crate::text::{Lang, LocalizedText, Phrase};
+use crate::text::Lang;
 
 /// Maximum number of simulation steps for checking a goal, so that a long run does not freeze the page.
-const MAX_STEPS: usize = 500_000;
+pub const MAX_GOAL_STEPS: usize = 500_000;
 
 pub(crate) struct HandIn {
     pub(crate) scenario: Scenario,
-    /// The scenario's text, below a comment if the attempt has broken a rule.
-    pub(crate) text: String,
     pub(crate) is_solved: bool,
 }
 
@@ -33,6 +31,10 @@ impl Lesson {
             scenario.expects.clear();
         }
 
+        let mut broken_rule = match status {
+            TaskStatus::Failed(reason) => Some(reason),
+            TaskStatus::Open | TaskStatus::Solved => None,
+        };
         if is_solved {
             make_pass(&mut scenario, at);
             // No `expect` line can express some goals, but the page needs one to show a verdict.
@@ -42,13 +44,12 @@ impl Lesson {
         } else if !check(&scenario).contains(&ExpectationStatus::Failed) {
             // The goal can hold although a forbidden action caused it, or because it has held from the start.
             scenario.expects.push(rejection(at));
+            // The status names a missing action only at the moment at which the goal is reached.
+            broken_rule = broken_rule.or_else(|| attempt.find_missing_action(player));
         }
 
-        let comment = match status {
-            TaskStatus::Failed(reason) => format!("# {}\n", single_line(&reason.text(Lang::En))),
-            TaskStatus::Open | TaskStatus::Solved => String::new(),
-        };
-        Some(HandIn { text: comment + &scenario.to_text(), scenario, is_solved })
+        scenario.unsolved_comment = broken_rule.map(|reason| single_line(&reason.text(Lang::En)));
+        Some(HandIn { scenario, is_solved })
     }
 }
 
@@ -104,22 +105,28 @@ fn make_pass(scenario: &mut Scenario, at: Time) {
 }
 
 /// Returns an expectation that always passes.
-fn acceptance(at: Time) -> Expect {
+pub(super) fn acceptance(at: Time) -> Expect {
     Expect { when: When::At(at), never: false, conditions: vec![Condition::Victories(0)] }
 }
 
 /// Returns an expectation that always fails.
-fn rejection(at: Time) -> Expect {
+pub(super) fn rejection(at: Time) -> Expect {
     Expect { never: true, ..acceptance(at) }
 }
 
 /// Plays the scenario, and returns the status of each expectation.
 fn check(scenario: &Scenario) -> Vec<ExpectationStatus> {
-    let Some(last) = scenario.expects.last() else { return Vec::new() };
-    let mut player = Player::new(scenario.clone());
-    // An expectation gets its result only after its time has passed.
-    player.seek_incrementally(last.when.time().just_after(), MAX_STEPS);
+    let player = play_to_goal(scenario, MAX_GOAL_STEPS);
     player.expectations().rows().iter().map(|(_, status)| *status).collect()
+}
+
+pub(super) fn play_to_goal(scenario: &Scenario, max_steps: usize) -> Player {
+    let mut player = Player::new(scenario.clone());
+    if let Some(last) = scenario.expects.last() {
+        // An expectation gets its result only after its time has passed.
+        player.seek_incrementally(last.when.time().just_after(), max_steps);
+    }
+    player
 }
 
 /// Returns the moment at which the goal is checked, if `scenario` has the form of a run that was shared from a task.
@@ -131,19 +138,4 @@ pub(crate) fn goal_time(scenario: &Scenario) -> Option<Time> {
         && scenario.expects.iter().all(|expect| expect.when.time() == at)
         && scenario.script.iter().all(|entry| entry.by == By::Author);
     is_hand_in.then_some(at)
-}
-
-/// Says whether a run that was shared from a task meets its goal. Returns `None` for other scenarios.
-pub fn goal_verdict(scenario: &Scenario) -> Option<LocalizedText> {
-    let at = goal_time(scenario)?;
-    let statuses = check(scenario);
-    if statuses.contains(&ExpectationStatus::Pending) {
-        return Some(Phrase::GoalUnchecked.into());
-    }
-    let (phrase, expect) = match statuses.iter().position(|status| *status == ExpectationStatus::Failed) {
-        Some(index) if scenario.expects[index] == rejection(at) => return Some(Phrase::GoalRejected.into()),
-        Some(index) => (Phrase::GoalNotMet, &scenario.expects[index]),
-        None => (Phrase::GoalMet, &scenario.expects[0]),
-    };
-    Some(phrase.with("expect", scenario.named_expect_line(expect)))
 }

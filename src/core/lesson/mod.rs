@@ -8,6 +8,7 @@
 mod answers;
 mod bookmark;
 mod course;
+mod goal_verdict;
 mod hand_in;
 pub(crate) mod idle_attempt;
 pub mod outline;
@@ -25,7 +26,8 @@ use std::collections::BTreeMap;
 pub(crate) use answers::with_letter;
 pub use answers::{AnswerLabel, AnswerReport, Verdict, answer_labels};
 pub use course::{LessonPath, lesson_names, pack_course};
-pub use hand_in::goal_verdict;
+pub use goal_verdict::GoalVerdict;
+pub use hand_in::MAX_GOAL_STEPS;
 pub(crate) use hand_in::{HandIn, goal_time, make_actions_ordinary};
 pub use progress::Progress;
 pub use steps::Step;

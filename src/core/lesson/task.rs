@@ -172,10 +172,7 @@ impl TaskAttempt {
         let user_actions: Vec<&Action> = played_entries.map(|scripted| &scripted.action).collect();
 
         if let Some(action) = user_actions.iter().find(|action| !rules.allows(action.name())) {
-            let [.., menu_label] = action.phrases();
-            // The menu label of a one-way cut needs monitor names, so use the generic label instead.
-            let label = if menu_label == Phrase::MenuCutTo { Phrase::ToolCut } else { menu_label };
-            return Some(Phrase::TaskForbidden.with("action", label));
+            return Some(Phrase::TaskForbidden.with("action", action_label(action)));
         }
 
         if let Some(limit) = rules.limit
@@ -184,18 +181,31 @@ impl TaskAttempt {
             return Some(Phrase::TaskOverLimit.with("limit", u64::from(limit)));
         }
 
-        if let Some(missing_action) = rules.require.iter().find(|action| !user_actions.contains(action))
-            && self.is_at_goal(player)
-        {
-            return Some(Phrase::TaskRequired.with("action", scenario.action_text(missing_action)));
+        if !self.is_at_goal(player) {
+            return None;
         }
-
-        // The goal can also come by itself after a long wait, or because of an earlier answer.
-        if user_actions.is_empty() && self.is_at_goal(player) {
+        // A goal can also come by itself, after a longer wait than that of an `IdleAttempt`.
+        if user_actions.is_empty() {
             return Some(Phrase::TaskNoAction.into());
         }
-        None
+        self.find_missing_action(player)
     }
+
+    /// Returns a message about the first required action that the learner has not applied yet.
+    pub(super) fn find_missing_action(&self, player: &Player) -> Option<LocalizedText> {
+        let scenario = player.scenario();
+        let rules = &scenario.questions.get(self.question_index)?.rules;
+        let is_applied =
+            |action: &Action| user_actions(player).any(|entry| entry.at <= player.now() && entry.action == *action);
+        let missing_action = rules.require.iter().find(|action| !is_applied(action))?;
+        Some(Phrase::TaskRequired.with("action", scenario.named_action_text(missing_action)))
+    }
+}
+
+pub(super) fn action_label(action: &Action) -> Phrase {
+    let [.., menu_label] = action.phrases();
+    // The menu label of a one-way cut needs monitor names, so use the generic label instead.
+    if menu_label == Phrase::MenuCutTo { Phrase::ToolCut } else { menu_label }
 }
 
 /// Fast-forwards the player, and returns whether it stopped at a breakpoint such as the task's goal.

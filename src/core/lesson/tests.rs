@@ -315,7 +315,7 @@ fn a_task_can_allow_or_require_actions() {
         status_after(Action::QuorumExit(MonId(2))),
         "Not solved: this task does not allow the “Quorum exit” action."
     );
-    assert_eq!(status_after(Action::Pause(vec![MonId(0)])), "Not solved: this task requires `pause 2`.");
+    assert_eq!(status_after(Action::Pause(vec![MonId(0)])), "Not solved: this task requires `pause c`.");
     assert_eq!(status_after(Action::Pause(vec![MonId(2)])), "Solved");
 }
 
@@ -329,7 +329,7 @@ fn question_kind_is_inferred_unless_explicit() {
 
     let mut session = Session::new("monitors 3\nask 0s \"Ok?\" \"got it\"*");
     session.send(Command::StartTask(0));
-    assert!(session.task_status().starts_with("The goal of this task is not a valid condition"));
+    assert!(session.task_status().starts_with("Not solved: the goal of this task is not a valid condition"));
 }
 
 #[test]

@@ -1,10 +1,11 @@
 //! An author's statement about the cluster, and what happened instead if it is false.
 
-use crate::mon::{MonId, Span, Time};
+use crate::mon::Time;
 use crate::player::Player;
+use crate::player::culprit::{describe_culprit, seconds};
 use crate::scenario::syntax::DocError;
 use crate::scenario::{Condition, Scenario, read_conditions};
-use crate::text::{Arg, LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase};
 
 /// The conditions of `data-expect`, or of an `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,80 +30,9 @@ impl Claim {
 
     /// Says what the cluster is doing instead.
     pub(crate) fn refutation(&self, player: &Player) -> LocalizedText {
-        // Describe the first condition that fails or, in a negated claim, the first that holds.
-        let culprit = self.conditions.iter().find(|condition| player.satisfies(condition) == self.is_negated);
-        let description = culprit.and_then(|condition| describe(condition, player));
-        let actual = description.unwrap_or_else(|| describe_quorum(player));
         Phrase::ClaimFalse
             .with("claim", self.text.as_str())
             .with("time", seconds(player.now().since(Time::ZERO)))
-            .with("actual", actual)
+            .with("actual", describe_culprit(&self.conditions, self.is_negated, player))
     }
-}
-
-/// Describes the part of the state that a condition tests, unless that is the quorum.
-fn describe(condition: &Condition, player: &Player) -> Option<LocalizedText> {
-    let world = player.world();
-    let now = player.now();
-    let number = |value: u32| Arg::from(u64::from(value));
-    let about = |keyword, mon| [keyword, " ", name(player, mon)].concat();
-
-    let (subject, value): (String, Arg) = match *condition {
-        Condition::State(mon, _) => (about("state", mon), world.monitor(mon).state.name().into()),
-        Condition::Lease(mon, _) => {
-            let state = world.monitor(mon).lease_state(now).map_or("none", |state| state.name());
-            (about("lease", mon), state.into())
-        }
-        Condition::MonmapEpoch(mon, _) => (about("monmap_epoch", mon), number(world.monitor(mon).monmap.epoch)),
-        Condition::LastCommitted(mon, _) => {
-            (about("last_committed", mon), world.monitor(mon).store.paxos.last_committed.into())
-        }
-        Condition::Epoch(_) => {
-            let highest_epoch = world.monitors().iter().map(|mon| mon.elector.epoch()).max()?;
-            ("epoch".into(), number(highest_epoch))
-        }
-        Condition::Victories(_) => ("victories".into(), number(world.victories())),
-        Condition::Outage(_) => ("outage".into(), seconds(world.longest_outage_by(now)).into()),
-        Condition::Unwritable(_) => ("unwritable".into(), seconds(world.longest_unwritable_by(now)).into()),
-        Condition::Messages { .. } => ("messages".into(), number(player.count_for(condition))),
-        Condition::Elections { .. } | Condition::ElectionsAtLeast { .. } => {
-            ("elections".into(), number(player.count_for(condition)))
-        }
-        Condition::Violation(_) => {
-            let property_id = world.violations().first().map_or("none", |(_, property)| property.id());
-            ("violation".into(), property_id.into())
-        }
-        Condition::ClockWarning(_) => {
-            let skewed_name = world.clock_warning().first().map_or("none", |skew| name(player, skew.mon));
-            ("clock_warning".into(), skewed_name.into())
-        }
-        Condition::BranchTaken(branch, _) => {
-            let phrase =
-                if player.satisfies(condition) { Phrase::ClaimBranchTaken } else { Phrase::ClaimBranchNotTaken };
-            return Some(phrase.with("id", branch.id()));
-        }
-        _ => return None,
-    };
-    Some(Phrase::ClaimValue.with("subject", subject).with("value", value))
-}
-
-fn describe_quorum(player: &Player) -> LocalizedText {
-    let world = player.world();
-    let Some(leader_id) = world.leader() else { return Phrase::ClaimNoLeader.into() };
-
-    let leader = world.monitor(leader_id);
-    let members: Vec<&str> = world.resolve_ranks(leader, leader.quorum).iter().map(|mon| name(player, mon)).collect();
-    let phrase = if world.serving().is_some() { Phrase::ClaimQuorum } else { Phrase::ClaimBlockedQuorum };
-    phrase.with("mon", name(player, leader.id)).with("members", members.join(" "))
-}
-
-fn name(player: &Player, mon: MonId) -> &str {
-    &player.scenario().monitors[mon.index()].name
-}
-
-/// Formats a duration exactly, in the syntax of a scenario.
-pub(crate) fn seconds(span: Span) -> String {
-    let micros = span.as_micros();
-    let digits = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
-    [digits.trim_end_matches('0').trim_end_matches('.'), "s"].concat()
 }

@@ -18,6 +18,7 @@ pub mod api;
 mod breakpoints;
 mod clock;
 pub mod conditions;
+pub(crate) mod culprit;
 mod decisions;
 pub mod episodes;
 mod expectations;

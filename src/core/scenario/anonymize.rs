@@ -52,6 +52,7 @@ impl Scenario {
             questions: Vec::new(),
             hide: Vec::new(),
             import_remarks: Vec::new(),
+            unsolved_comment: None,
             monitors: anonymize_monitors(self, sites),
             script: script
                 .iter()

@@ -24,6 +24,7 @@ pub(crate) mod recovery;
 mod release;
 pub mod settings;
 pub mod syntax;
+mod unsolved;
 mod variant;
 
 pub use anonymize::{PLACEHOLDER_FSID, is_placeholder_name, is_uuid, placeholder_name};
@@ -70,7 +71,8 @@ pub fn parse(document: &str) -> Result<Scenario, DocError> {
 
 pub(crate) fn parse_with(document: &str, read: format::read::Reader) -> Result<Scenario, DocError> {
     if let Some(text) = detect_text_format(document)? {
-        return read(&format::text::parse(text)?).map_err(DocError::without_path);
+        let scenario = read(&format::text::parse(text)?).map_err(DocError::without_path)?;
+        return Ok(scenario.with_unsolved_comment(text));
     }
 
     let mut cursor = Cursor::new(document.trim_start_matches('\u{feff}'));

@@ -90,6 +90,9 @@ pub struct Scenario {
     /// The [`ENGINE`] version that saved this run. `None` if the document is not a saved run.
     #[doc(hidden)]
     pub engine: Option<u32>,
+    /// The English message about the rule that a hand-in has broken. Only the text format saves it.
+    #[doc(hidden)]
+    pub unsolved_comment: Option<String>,
 }
 
 named! {

@@ -60,7 +60,7 @@ impl PartialParse {
 
             let mut error = match format::read::read_scenario(&tree) {
                 Ok(scenario) => {
-                    self.scenario = Some(scenario);
+                    self.scenario = Some(scenario.with_unsolved_comment(text));
                     self.tree = Some(tree);
                     return Ok(());
                 }

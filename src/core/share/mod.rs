@@ -75,9 +75,9 @@ impl Shared {
         shared
     }
 
-    fn from_task(player: &Player, HandIn { scenario, text, is_solved }: HandIn) -> Self {
+    fn from_task(player: &Player, HandIn { scenario, is_solved }: HandIn) -> Self {
         let summary = if is_solved { Phrase::ShareTaskSolved } else { Phrase::ShareTaskUnsolved };
-        Self { text: without_secrets(text), omissions: vec![summary.into()], ..Self::from_run(player, scenario) }
+        Self { omissions: vec![summary.into()], ..Self::from_run(player, scenario) }
     }
 
     fn from_sender(sender: &Sender<'_>, opening: Opening) -> Self {

@@ -1,6 +1,6 @@
 //! The headline above the stage: which monitor leads, or how long there has been no leader.
 
-use monscope_core::lesson::goal_verdict;
+use monscope_core::lesson::{GoalVerdict, MAX_GOAL_STEPS};
 use monscope_core::scenario::ConceptSet;
 use monscope_core::text::Lang;
 use monscope_core::text::glossary::Term;
@@ -18,12 +18,13 @@ use crate::page::widgets::{translatable, with_code};
 pub(crate) fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
     html! {
         <div class="verdict" part="verdict">
+            if !has_notes && shows_goal(page) {
+                <HandInVerdict />
+            }
             { rules_notice(&page.run, page.lang) }
             <Headline />
             if has_notes {
                 { render_note(page) }
-            } else if shows_goal(page) {
-                <GoalVerdict />
             }
         </div>
     }
@@ -37,14 +38,21 @@ fn shows_goal(page: &PageHandle) -> bool {
 
 /// Says whether a run that was shared from a task meets its goal.
 #[component]
-fn GoalVerdict() -> Html {
+fn HandInVerdict() -> Html {
     let page = use_page();
+    let lang = page.lang;
     let load_count = use_run(&page.run, |run| run.revision().loads);
-    let verdict = use_memo(load_count, |_| page.run.with_player(|player| goal_verdict(player.scenario())));
+    let verdict = use_memo((load_count, lang), |_| {
+        page.run.with_player(|player| GoalVerdict::of(player.scenario(), MAX_GOAL_STEPS, lang))
+    });
+    let Some(verdict) = &*verdict else { return Html::default() };
+
+    let outcome_class = verdict.is_met.map(|is_met| if is_met { "met" } else { "not-met" });
     html! {
-        if let Some(verdict) = &*verdict {
-            <p class="note"><span>{ with_code(&verdict.text(page.lang)) }</span></p>
-        }
+        <div class={classes!("hand-in", outcome_class)} role="status">
+            <strong>{ lang.text(verdict.heading()) }</strong>
+            { translatable(with_code(&verdict.reason)) }
+        </div>
     }
 }
 

@@ -152,3 +152,18 @@ fn a_run_that_a_limit_stops_fails_without_an_expectation() {
 
     assert_eq!(run_with_stdin("run - --until 100s --format text", STORM).status, 1);
 }
+
+#[test]
+fn run_gives_the_verdict_on_a_hand_in_with_its_reason() {
+    let hand_in = "monitors 3\nengine 1\nat 0s boot\nat 9s kill a\nexpect at 40s leader b\n";
+    let solved = run_with_stdin("run - --format text", hand_in);
+    assert!(solved.stdout.contains("Goal met. The attempt reached the goal `leader b` at 40 s."), "{}", solved.stdout);
+
+    let comment = "# Not solved: this task does not allow the “Kill” action.";
+    let rejected = format!("{comment}\n{hand_in}expect at 40s never victories >= 0\n");
+    let verdict = "Goal not met. The attempt used the “Kill” action, which the task does not allow.";
+    let text = run_with_stdin("run - --format text", &rejected);
+    assert!(text.status == 1 && text.stdout.contains(verdict), "{}", text.stdout);
+    let json = run_with_stdin("run -", &rejected);
+    assert!(json.status == 1 && json.stderr.contains(verdict), "{}", json.stderr);
+}

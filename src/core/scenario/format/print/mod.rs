@@ -16,12 +16,12 @@ impl Scenario {
     pub fn to_text(&self) -> String {
         // Saved drafts and `compare real` lines hold a hash of this text, so changing it needs a migration.
         let names = Names { is_text_format: true, ..Names::new(self) };
-        text::print(value::encode_scenario(&names).fields(), self)
+        self.unsolved_line() + &text::print(value::encode_scenario(&names).fields(), self)
     }
 
     /// Like [`Self::to_text`], but refers to monitors by name, as the page does.
     pub(crate) fn to_text_with_names(&self) -> String {
-        text::print(value::encode_scenario(&Names::by_name(self)).fields(), self)
+        self.unsolved_line() + &text::print(value::encode_scenario(&Names::by_name(self)).fields(), self)
     }
 
     /// Formats an expectation as a line of the text format.
