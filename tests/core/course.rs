@@ -277,7 +277,7 @@ fn guesses_that_f725a9c_stored_still_count_in_both_languages() {
         assert_eq!(texts.len(), 13);
         for ((name, scenarios), texts) in lessons().into_iter().zip(texts) {
             for text in texts.as_array().expect("a list of questions") {
-                let progress = Progress::parse(&format!("{{{text}: true}}"));
+                let progress = Progress::parse("", &format!("{{{text}: true}}"));
                 for (scenario, lang) in scenarios.iter().zip(LANGUAGES) {
                     let mut reworded = scenario.clone();
                     reworded.questions.iter_mut().for_each(|question| question.prompt.clear());

@@ -256,7 +256,7 @@ test("guesses are kept across languages, and can be forgotten", () =>
   }));
 
 for (const [name, prepare] of Object.entries({
-  damaged: () => localStorage.setItem("monscope-guesses", "[{"),
+  damaged: () => void Object.assign(localStorage, { "monscope-guesses": "[{", "monscope-progress-v2": "[{" }),
   refused: () => Object.defineProperty(window, "localStorage", { get: () => JSON.parse("refused") }),
 })) {
   test(`a lesson works when storage is ${name}`, () =>

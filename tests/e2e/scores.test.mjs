@@ -38,7 +38,7 @@ test("each preview of a draft has its own score, which the finished lesson does 
       await expectText(app, `${score} correct on the first try`);
       await app.button("Back to editor").click();
     }
-    assert.equal(await app.page.evaluate(() => localStorage.getItem("monscope-guesses")), null);
+    assert.equal(await app.page.evaluate(() => localStorage.getItem("monscope-progress-v2")), null);
   }));
 
 test("a student who has looked at the lesson's text still collects progress", () =>
@@ -48,7 +48,24 @@ test("a student who has looked at the lesson's text still collects progress", ()
     await app.page.goBack();
     await press(app, "mon.a");
     await expectText(app, "1 of 1 correct on the first try");
-    assert.match(await app.page.evaluate(() => localStorage.getItem("monscope-guesses")), /Who leads\?":true/);
+    const stored = await app.page.evaluate(() => localStorage.getItem("monscope-progress-v2"));
+    assert.match(stored, /Who leads\?":.*"chosen":0/);
+  }));
+
+test("a reload scores the first choice by the lesson's corrected key and new order of answers", () =>
+  withPage({}, async (app) => {
+    let body = quiz("a b* c");
+    await app.page.route("**/quiz.txt", (route) => route.fulfill({ body }));
+    await press(await app.open("?speed=100&src=quiz.txt"), "mon.a");
+    await expectText(app, "0 of 1 correct on the first try");
+
+    body = quiz("c b a*");
+    await app.page.reload();
+    await app.ready();
+    await lessonOf(app).goOn.or(app.region.getByText("1 of 1 correct")).first().waitFor();
+    await app.page.keyboard.press("PageDown");
+    await expectText(app, "Correct: mon.a.");
+    await expectText(app, "1 of 1 correct on the first try");
   }));
 
 test("a lesson with a doubtful key opens without a score, and the editor fixes it", () =>

@@ -234,6 +234,14 @@ testFixture("progress-1/f725a9c-by-text.json", "the guesses still count", async 
   await learnEntry(page, "02-count-the-seats", "2 of 3 correct on the first try");
 });
 
+testFixture("progress-1/9464ffa1-by-id.json", "a reset removes the guesses", async (page, { local }) => {
+  await visit(page, { address: "?mode=learn", local });
+  page.page.once("dialog", (dialog) => dialog.accept());
+  await page.button("Reset my progress").click();
+  await page.button("Reset my progress").waitFor({ state: "detached" });
+  assert.equal(await page.page.evaluate(() => localStorage.getItem("monscope-guesses")), null);
+});
+
 testFixture("progress-1/9464ffa1-by-id.json", "the guesses count in both languages", async (page, { local }) => {
   await visit(page, { address: "?mode=learn", local });
   await learnEntry(page, "14-clock-skew", "1 of 2 correct on the first try");
@@ -267,6 +275,13 @@ for (const name of ["bd42ae52-repeated-question.json", "bd42ae52-untitled.json"]
     await expectText(page, "1 of 2 correct on the first try");
   });
 }
+
+testFixture("progress-2/unreleased-own-lesson.json", "has the choices and the solved task", async (page, stored) => {
+  await visit(page, { address: stored.address.replace("t=10000", "t=41000"), local: stored.local });
+  await expectText(page, "1 of 2 correct on the first try · 1 of 1 tasks solved");
+  await page.open("?mode=learn");
+  await learnEntry(page, "02-count-the-seats", /finished.*0 of 3 correct on the first try/);
+});
 
 // The last run
 
@@ -323,6 +338,7 @@ testFixture("last-run-1/bd42ae52-preview.json", "a draft's preview keeps its own
   await expectText(page, "0 of 1 correct on the first try");
   await page.button("Back to editor").waitFor();
   assert.equal(await page.page.evaluate(() => localStorage.getItem("monscope-guesses")), null);
+  assert.equal(await page.page.evaluate(() => localStorage.getItem("monscope-progress-v2")), null);
 });
 
 const STORY_FILE = readText("last-run-1/c9def40e-story.txt");

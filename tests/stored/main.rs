@@ -9,13 +9,14 @@ mod storage;
 use fixture::{EXPECTED_FILE, file_names, root};
 
 /// The folders that this test opens. `tests/e2e/stored.test.mjs` checks that it opens every file of the others.
-const FOLDERS: [&str; 9] = [
+const FOLDERS: [&str; 10] = [
     "draft-1",
     "draft-2",
     "link-1",
     "practice-1",
     "practice-2",
     "progress-1",
+    "progress-2",
     "real-run-1",
     "scenario-1",
     "web-page-1",

@@ -7,7 +7,7 @@ use monscope_core::editor::Draft;
 use monscope_core::editor::store::DraftStore;
 use monscope_core::lesson::Progress;
 use monscope_core::page_url::PageUrl;
-use monscope_core::storage::{Area, Backend, Storage};
+use monscope_core::storage::{Area, Backend, FORMER_PROGRESS_KEY, PROGRESS_KEY, Storage};
 use monscope_core::text::{Lang, stable_hash};
 use monscope_core::view::practice::Practice;
 use monscope_core::{Player, input, scenario};
@@ -86,8 +86,10 @@ fn drafts_keep_their_text_and_still_match_their_run() {
 
 #[test]
 fn answers_and_solved_tasks_still_count() {
-    for fixture in fixture::load("progress-1") {
-        let progress = Progress::parse(fixture.json()["local"]["monscope-guesses"].as_str().expect("a string"));
+    for fixture in load_both(["progress-1", "progress-2"]) {
+        let tab = Tab::new(&json!({ "local": fixture.json()["local"], "session": {} }));
+        let read = |key| tab.get(Area::Local, key).unwrap_or_default();
+        let progress = Progress::parse(&read(PROGRESS_KEY), &read(FORMER_PROGRESS_KEY));
         let url = PageUrl::parse(fixture.expected["url"].as_str().expect("the URL of a lesson"));
 
         let is_finished = false;

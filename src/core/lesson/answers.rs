@@ -61,7 +61,7 @@ pub(crate) fn with_letter(index: Option<usize>, answer: &str, lang: Lang) -> Str
 }
 
 /// Finds a monitor by its starting rank or its name.
-fn find_monitor(scenario: &Scenario, text: &str) -> Option<MonId> {
+pub(super) fn find_monitor(scenario: &Scenario, text: &str) -> Option<MonId> {
     if let Ok(rank) = text.parse::<usize>()
         && let Some(mon) = scenario.by_rank().get(rank)
     {

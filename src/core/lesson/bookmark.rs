@@ -3,6 +3,8 @@
 use std::str::FromStr;
 
 use super::Lesson;
+use super::choice::{AnswerMatch, answer_texts, match_answer};
+use super::progress::text_occurrence;
 use super::task::{RunMoment, TaskAttempt};
 use crate::mon::Time;
 use crate::player::Player;
@@ -99,6 +101,44 @@ impl Lesson {
             attempt.success = Some(RunMoment::new(at, player));
         }
     }
+}
+
+/// Converts a bookmark of `old` for `new`, which is an edited or translated version of that lesson.
+pub fn adapt_bookmark(bookmark: &str, old: &Scenario, new: &Scenario) -> String {
+    let (named_fields, old_fields): (Vec<&str>, Vec<&str>) =
+        bookmark.split(SEPARATOR).partition(|field| field.contains('='));
+    let adapt_field = |index: usize| {
+        let old_index = find_old_question(old, new, index)?;
+        let field = *old_fields.get(old_index)?;
+        let Ok(chosen) = field.parse() else { return Some(field.to_owned()) };
+        match match_answer(&answer_texts(old, old_index), chosen, new, index) {
+            AnswerMatch::Found(answer) => Some(answer.to_string()),
+            AnswerMatch::Removed | AnswerMatch::Ambiguous => None,
+        }
+    };
+
+    let mut fields: Vec<String> =
+        (0..new.questions.len()).map(|index| adapt_field(index).unwrap_or_default()).collect();
+    fields.extend(named_fields.into_iter().map(str::to_owned));
+    fields.join(SEPARATOR)
+}
+
+/// Returns the index in `old` of the question at `index` in `new`.
+fn find_old_question(old: &Scenario, new: &Scenario, index: usize) -> Option<usize> {
+    let question = &new.questions[index];
+    if question.id.is_some()
+        && let Some(old_index) = old.questions.iter().position(|old_question| old_question.id == question.id)
+    {
+        return Some(old_index);
+    }
+
+    let mut with_same_text = (0..old.questions.len()).filter(|other| old.questions[*other].prompt == question.prompt);
+    if let Some(old_index) = with_same_text.nth(text_occurrence(new, index)) {
+        return Some(old_index);
+    }
+
+    let is_reworded = old.questions.len() == new.questions.len() && old.questions[index].id == question.id;
+    is_reworded.then_some(index)
 }
 
 fn named_field<T: FromStr>(bookmark: &str, prefix: &str) -> Option<T> {

@@ -7,7 +7,9 @@
 
 mod answers;
 mod bookmark;
+mod choice;
 mod course;
+mod former_progress;
 mod goal_verdict;
 mod hand_in;
 pub(crate) mod idle_attempt;
@@ -25,6 +27,7 @@ use std::collections::BTreeMap;
 
 pub(crate) use answers::with_letter;
 pub use answers::{AnswerLabel, AnswerReport, Verdict, answer_labels};
+pub use bookmark::adapt_bookmark;
 pub use course::{LessonPath, lesson_names, pack_course};
 pub use goal_verdict::GoalVerdict;
 pub use hand_in::MAX_GOAL_STEPS;

@@ -289,11 +289,12 @@ mod tests {
     #[test]
     fn a_solved_task_is_kept_across_languages_and_is_not_a_guess() {
         let (entry, lesson_url) = (LearnEntry::Lesson(lessons("").remove(0)), "v2/course/quiz/lesson.zh.txt");
-        let mut progress = Progress::parse(r#"{"course/quiz#q":false}"#);
+        let former_json = r#"{"course/quiz#q":false}"#;
+        let mut progress = Progress::parse("", former_json);
         progress.record_solved(&parse(LESSON).expect("a lesson"), Some(lesson_url), 1);
         assert!(!entry.is_finished(&progress));
         progress.record_finished(lesson_url);
-        let progress = Progress::parse(&progress.to_json());
+        let progress = Progress::parse(&progress.to_json(), former_json);
         let scores: Vec<_> = entry.scores(&progress).iter().map(|score| score.text(Lang::En)).collect();
         assert_eq!(scores, ["0 of 1 correct on the first try", "1 of 1 tasks solved"]);
         assert!(entry.is_finished(&progress));

@@ -1,77 +1,153 @@
-//! Stores the learner's progress: first guesses, solved tasks, and finished lessons and stories.
+//! Stores the learner's progress: first guesses, solved tasks, and finished lessons and stories. A guess is the chosen
+//! answer, so its result follows a corrected answer key.
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
+
+use super::choice::{AnswerMatch, answer_texts, match_answer};
+use super::former_progress::FormerProgress;
 use super::steps::build_steps;
 use super::{Lesson, LessonPath};
 use crate::mon::Time;
-use crate::scenario::{Question, Scenario};
-use crate::text::{Lang, LocalizedText, Phrase, stable_hash};
+use crate::scenario::{By, Overlays, Scenario};
+use crate::text::{LocalizedText, Phrase, stable_hash};
 
-/// The old texts of the built-in questions, as lines of `LESSON ID TEXT`. Earlier releases used these texts as storage
-/// keys, so do not update the file when you reword a question.
-const LEGACY_QUESTION_TEXTS: &str = include_str!("former_wordings.txt");
+/// The kinds of record about a question.
+const GUESS: &str = "guess";
+const SOLVED: &str = "solved";
 
-/// The learner's stored progress. A first guess is keyed by `LESSON#ID`. Other keys have a prefix such as `solved.v1:`,
-/// which earlier releases preserve and ignore. They delete any value that is not a Boolean.
+/// The learner's stored progress.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Progress(BTreeMap<String, bool>);
+pub struct Progress {
+    /// The keys are `guess:LESSON#QUESTION`, `solved:LESSON#QUESTION` and `finished:NAME`.
+    records: BTreeMap<String, Record>,
+    /// Is never written, because pages that earlier releases exported still use it.
+    former: FormerProgress,
+}
 
-impl Progress {
-    /// Reads a stored JSON object, and ignores any part of it that is damaged.
-    pub fn parse(json: &str) -> Self {
-        let Ok(serde_json::Value::Object(stored_entries)) = serde_json::from_str(json) else { return Self::default() };
-        Self(stored_entries.into_iter().filter_map(|(key, value)| Some((key, value.as_bool()?))).collect())
+/// A first guess or a solved task. The record of a finished lesson is empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct Record {
+    /// The question's [`place`].
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    place: String,
+    /// The question's answers at the time.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    answers: Vec<String>,
+    /// An index in `answers`. `None` if the answer was revealed, or if the guess comes from format 1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    chosen: Option<usize>,
+    /// The result at the time. It counts only if the chosen answer is unknown.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    was_correct: bool,
+}
+
+impl Record {
+    fn new(scenario: &Scenario, question_index: usize) -> Self {
+        Self {
+            place: place(scenario, question_index),
+            answers: answer_texts(scenario, question_index),
+            ..Self::default()
+        }
     }
 
+    fn is_correct(&self, scenario: &Scenario, question_index: usize) -> bool {
+        let Some(chosen) = self.chosen else { return self.was_correct };
+        match match_answer(&self.answers, chosen, scenario, question_index) {
+            AnswerMatch::Found(index) => scenario.questions[question_index].answers[index].is_correct,
+            AnswerMatch::Removed => false,
+            AnswerMatch::Ambiguous => self.was_correct,
+        }
+    }
+
+    /// Whether a question has the time and the answers of this record.
+    fn fits(&self, scenario: &Scenario, question_index: usize) -> bool {
+        let answers = answer_texts(scenario, question_index);
+        self.place == place(scenario, question_index)
+            && self.answers.len() == answers.len()
+            && self.answers.iter().all(|answer| answers.contains(answer))
+    }
+}
+
+impl Progress {
+    /// Reads the stored JSON objects of the current format and of format 1. Ignores any part that is damaged.
+    pub fn parse(json: &str, former_json: &str) -> Self {
+        let mut records = BTreeMap::new();
+        if let Ok(serde_json::Value::Object(entries)) = serde_json::from_str(json) {
+            for (key, value) in entries {
+                if let Ok(record) = serde_json::from_value(value) {
+                    records.insert(key, record);
+                }
+            }
+        }
+        Self { records, former: FormerProgress::parse(former_json) }
+    }
+
+    /// Returns the part that is in the current format.
     pub fn to_json(&self) -> String {
-        serde_json::to_string(&self.0).unwrap_or_default()
+        serde_json::to_string(&self.records).unwrap_or_default()
     }
 
     /// Combines two stored objects. Where both have a first guess, that of `earlier` counts.
     pub(crate) fn merge(earlier: &str, later: &str) -> String {
-        let mut merged = Self::parse(later);
-        merged.0.extend(Self::parse(earlier).0);
+        let mut merged = Self::parse(later, "");
+        merged.records.extend(Self::parse(earlier, "").records);
         merged.to_json()
     }
 
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.records.is_empty() && self.former.is_empty()
     }
 
     /// Records an answer, unless the question was answered before. `src` is the URL of the lesson. `answer` is `None`
     /// if the correct answer was revealed, which counts as a wrong guess.
     pub fn record(&mut self, scenario: &Scenario, src: Option<&str>, question_index: usize, answer: Option<usize>) {
-        let Some(question) = scenario.questions.get(question_index).filter(|question| question.is_scored()) else {
+        let Some(question) = scenario.questions.get(question_index) else { return };
+        // A poll has nothing to reveal. Its choice is stored, in case its author has only forgotten the answer key.
+        if question.is_task() || (answer.is_none() && !question.is_scored()) {
             return;
-        };
-        let is_correct = answer.and_then(|answer| question.answers.get(answer)).is_some_and(|answer| answer.is_correct);
+        }
 
-        let keys = question_keys(scenario, src, question_index);
-        let is_first_guess_correct = self.first_guess_result(&keys).unwrap_or(is_correct);
-        self.0.insert(keys[0].clone(), is_first_guess_correct);
+        let lesson = LessonKey::new(scenario, src);
+        let mut record = Record::new(scenario, question_index);
+        if let Some(first_guess) = self.find(GUESS, &lesson, question_index) {
+            record = first_guess.clone();
+        } else if let Some(was_correct) = self.former.guess_result(scenario, src, question_index) {
+            record.was_correct = was_correct;
+        } else {
+            record.chosen = answer;
+            record.was_correct = record.is_correct(scenario, question_index);
+        }
+        self.records.insert(lesson.record_key(GUESS, question_index), record);
     }
 
     /// Returns the number of correct first guesses in a lesson, and the total number of first guesses.
     pub fn score(&self, scenario: &Scenario, src: Option<&str>) -> (usize, usize) {
+        self.count_guesses(&LessonKey::new(scenario, src))
+    }
+
+    fn count_guesses(&self, lesson: &LessonKey<'_>) -> (usize, usize) {
+        let LessonKey { scenario, src, .. } = *lesson;
+        let mut results: Vec<bool> =
+            scored_questions(scenario).filter_map(|index| self.guess_result(lesson, index)).collect();
         // The first release also stored guesses for the questions that are now tasks.
-        let guesses: Vec<bool> = scored_questions(scenario)
-            .chain(tasks(scenario))
-            .filter_map(|question_index| self.first_guess_result(&question_keys(scenario, src, question_index)))
-            .collect();
-        let correct_count = guesses.iter().filter(|is_correct| **is_correct).count();
-        (correct_count, guesses.len())
+        results.extend(tasks(scenario).filter_map(|index| self.former.guess_result(scenario, src, index)));
+
+        let correct_count = results.iter().filter(|is_correct| **is_correct).count();
+        (correct_count, results.len())
     }
 
     /// Returns labels that count the correct first guesses and the solved tasks. Empty until the lesson is started.
     pub fn scores(&self, scenario: &Scenario, src: Option<&str>, is_finished: bool) -> Vec<LocalizedText> {
-        let (correct_count, guess_count) = self.score(scenario, src);
+        let lesson = LessonKey::new(scenario, src);
+        let (correct_count, guess_count) = self.count_guesses(&lesson);
         // A link can skip questions, and must not raise the final score.
-        let skipped_questions = scored_questions(scenario).filter(|index| !self.has_guess(scenario, src, *index));
+        let skipped_questions = scored_questions(scenario).filter(|index| !self.has_guess(&lesson, *index));
         let question_count = if is_finished { guess_count + skipped_questions.count() } else { guess_count };
 
-        let is_solved = |question_index: &usize| {
-            question_keys(scenario, src, *question_index).iter().any(|key| self.0.contains_key(&solved_key(key)))
+        let is_solved = |index: &usize| {
+            self.find(SOLVED, &lesson, *index).is_some() || self.former.is_solved(scenario, src, *index)
         };
         let task_count = tasks(scenario).count();
         let solved_count = tasks(scenario).filter(is_solved).count();
@@ -88,12 +164,14 @@ impl Progress {
     }
 
     pub fn is_finished(&self, id: &str) -> bool {
-        self.0.contains_key(&finished_key(id))
+        let name = finished_name(id);
+        self.records.contains_key(&format!("finished:{name}")) || self.former.is_finished(&name)
     }
 
     /// Returns the time of the step at which a lesson continues, or `None` if its first question has no guess.
     pub fn resume_time(&self, scenario: &Scenario, src: Option<&str>) -> Option<Time> {
-        let has_guess = |index: &usize| self.has_guess(scenario, src, *index);
+        let lesson = LessonKey::new(scenario, src);
+        let has_guess = |index: &usize| self.has_guess(&lesson, *index);
         let last_answered_at = scenario.questions[scored_questions(scenario).take_while(has_guess).last()?].at;
 
         // A later question at the same instant may still be open.
@@ -105,28 +183,52 @@ impl Progress {
 
     /// Whether each answer in `lesson` has a first guess here. That is no longer so after a reset.
     pub fn has_answers_of(&self, lesson: &Lesson, scenario: &Scenario, src: Option<&str>) -> bool {
+        let lesson_key = LessonKey::new(scenario, src);
         let mut answered_questions = scored_questions(scenario).filter(|index| lesson.chosen(*index).is_some());
-        answered_questions.all(|index| self.has_guess(scenario, src, index))
+        answered_questions.all(|index| self.has_guess(&lesson_key, index))
     }
 
-    fn has_guess(&self, scenario: &Scenario, src: Option<&str>, question_index: usize) -> bool {
-        self.first_guess_result(&question_keys(scenario, src, question_index)).is_some()
+    fn has_guess(&self, lesson: &LessonKey<'_>, question_index: usize) -> bool {
+        self.guess_result(lesson, question_index).is_some()
     }
 
-    /// Returns whether the first answer to a question was correct, or `None` if it was never answered.
-    fn first_guess_result(&self, keys: &[String]) -> Option<bool> {
-        keys.iter().find_map(|key| self.0.get(key).copied())
+    /// Returns whether the first answer to a question is correct, or `None` if it was never answered.
+    fn guess_result(&self, lesson: &LessonKey<'_>, question_index: usize) -> Option<bool> {
+        match self.find(GUESS, lesson, question_index) {
+            Some(record) => Some(record.is_correct(lesson.scenario, question_index)),
+            None => self.former.guess_result(lesson.scenario, lesson.src, question_index),
+        }
+    }
+
+    /// Finds the record of a question by its id, or else by its text, or else by its time and answers.
+    fn find(&self, kind: &str, lesson: &LessonKey<'_>, question_index: usize) -> Option<&Record> {
+        if let Some(record) = self.records.get(&lesson.record_key(kind, question_index)) {
+            return Some(record);
+        }
+        // The question may have had no id.
+        if let Some(record) = self.records.get(&lesson.text_key(kind, question_index)) {
+            return Some(record);
+        }
+
+        // It may have been reworded too. A record whose text is still in the lesson belongs to that other question.
+        let prefix = lesson.text_key_prefix(kind);
+        let is_in_lesson =
+            |key: &str| (0..lesson.scenario.questions.len()).any(|index| lesson.text_key(kind, index) == key);
+        let mut unclaimed = self.records.iter().filter(|(key, _)| key.starts_with(&prefix) && !is_in_lesson(key));
+        let (_, record) = unclaimed.find(|(_, record)| record.fits(lesson.scenario, question_index))?;
+        Some(record)
     }
 
     pub fn record_solved(&mut self, scenario: &Scenario, src: Option<&str>, question_index: usize) {
         if question_index < scenario.questions.len() {
-            self.0.insert(solved_key(&question_keys(scenario, src, question_index)[0]), true);
+            let key = LessonKey::new(scenario, src).record_key(SOLVED, question_index);
+            self.records.insert(key, Record::new(scenario, question_index));
         }
     }
 
     /// Records that the learner reached the last step. `id` is the URL of a lesson, or the slug of a story.
     pub fn record_finished(&mut self, id: &str) {
-        self.0.insert(finished_key(id), true);
+        self.records.insert(format!("finished:{}", finished_name(id)), Record::default());
     }
 }
 
@@ -138,71 +240,75 @@ fn tasks(scenario: &Scenario) -> impl Iterator<Item = usize> {
     (0..scenario.questions.len()).filter(|question_index| scenario.is_task(*question_index))
 }
 
-fn solved_key(question_key: &str) -> String {
-    format!("solved.v1:{question_key}")
+fn finished_name(id: &str) -> String {
+    LessonPath::parse(id).map_or_else(|| id.to_owned(), |path| path.progress_key())
 }
 
-fn finished_key(id: &str) -> String {
-    match LessonPath::parse(id) {
-        Some(path) => format!("finished.v1:{}", path.progress_key()),
-        None => format!("finished.v1:{id}"),
+/// Returns the number of earlier questions with the same text.
+pub(super) fn text_occurrence(scenario: &Scenario, question_index: usize) -> usize {
+    let prompt = &scenario.questions[question_index].prompt;
+    scenario.questions[..question_index].iter().filter(|other| other.prompt == *prompt).count()
+}
+
+/// Returns a question's time in microseconds, and the number of earlier questions at that time.
+fn place(scenario: &Scenario, question_index: usize) -> String {
+    let at = scenario.questions[question_index].at;
+    let earlier_count = scenario.questions[..question_index].iter().filter(|other| other.at == at).count();
+    format!("{}:{earlier_count}", at.as_micros())
+}
+
+/// A lesson, with the name under which its progress is stored.
+struct LessonKey<'a> {
+    scenario: &'a Scenario,
+    src: Option<&'a str>,
+    name: String,
+}
+
+impl<'a> LessonKey<'a> {
+    /// Identifies a lesson by its place in a course, or else by its title, setup and actions.
+    fn new(scenario: &'a Scenario, src: Option<&'a str>) -> Self {
+        let name = match src.and_then(LessonPath::parse) {
+            Some(path) => path.progress_key(),
+            None => format!("{}@{}", scenario.title, run_hash(scenario)),
+        };
+        Self { scenario, src, name }
     }
-}
 
-/// Returns the key under which a question's result is written, and then the other keys under which it may be stored.
-fn question_keys(scenario: &Scenario, src: Option<&str>, question_index: usize) -> Vec<String> {
-    let Question { id, prompt, .. } = &scenario.questions[question_index];
-    let path = src.and_then(LessonPath::parse);
-    let lesson = lesson_key(scenario, path.as_ref());
-    let occurrence = scenario.questions[..question_index].iter().filter(|other| other.prompt == *prompt).count();
-
-    let mut keys = Vec::new();
-    if let Some(id) = id {
-        keys.push(format!("{lesson}#{id}"));
-        match &path {
-            Some(path) => keys.extend(former_texts(path, id)),
-            // Earlier releases gave all such lessons the same key.
-            None if !has_own_title(scenario) => keys.push(format!("{}#{id}", scenario.title)),
-            None => {}
+    /// Returns the key under which a question's record is written.
+    fn record_key(&self, kind: &str, question_index: usize) -> String {
+        match self.scenario.question_id(question_index) {
+            Some(id) => format!("{kind}:{}#id:{id}", self.name),
+            None => self.text_key(kind, question_index),
         }
     }
 
-    // A question with an id has this key too, so that adding an id preserves its guess.
-    keys.push(format!("text.v1:{lesson}#{occurrence}:{prompt}"));
-    // Earlier releases used only the text.
-    if occurrence == 0 {
-        keys.push(prompt.clone());
+    fn text_key(&self, kind: &str, question_index: usize) -> String {
+        let occurrence = text_occurrence(self.scenario, question_index);
+        format!("{}{occurrence}:{}", self.text_key_prefix(kind), self.scenario.questions[question_index].prompt)
     }
-    keys
+
+    fn text_key_prefix(&self, kind: &str) -> String {
+        format!("{kind}:{}#text:", self.name)
+    }
 }
 
-/// Identifies a lesson by its place in a course, or else by its title, or else by its questions.
-fn lesson_key(scenario: &Scenario, path: Option<&LessonPath>) -> String {
-    if let Some(path) = path {
-        return path.progress_key();
-    }
-    if has_own_title(scenario) {
-        return scenario.title.clone();
-    }
+/// Hashes a lesson's setup and actions. A shared copy, or one with a learner's actions, has the same hash.
+fn run_hash(scenario: &Scenario) -> u32 {
+    let mut run = scenario.clone();
+    run.script.retain(|entry| entry.by == By::Author);
+    run.remove_story();
+    run.expects.clear();
+    run.compare.clear();
+    run.overlays = Overlays::default();
+    run.title.clear();
+    run.title_translations.clear();
+    // Saving a run can make its first boot explicit.
+    let run = Scenario { engine: None, ..run.into_saved_run() };
 
-    let mut content = String::new();
-    for question in &scenario.questions {
-        content += &question.prompt;
-        for answer in &question.answers {
-            content += &answer.text;
-            content.push(if answer.is_correct { '*' } else { ' ' });
-        }
-    }
-    format!("untitled.v1:{}", stable_hash(&content))
-}
-
-/// Every lesson that starts as a run in Sandbox has the same title.
-fn has_own_title(scenario: &Scenario) -> bool {
-    !scenario.title.is_empty() && scenario.title != Lang::En.text(Phrase::NavSandboxTitle)
-}
-
-/// Returns the texts under which earlier releases stored the guess for a built-in question.
-fn former_texts(path: &LessonPath, id: &str) -> Vec<String> {
-    let prefix = format!("{} {id} ", path.name);
-    LEGACY_QUESTION_TEXTS.lines().filter_map(|line| line.strip_prefix(&prefix)).map(str::to_owned).collect()
+    // Sort the actions of the answers, because their order and the answer key must not matter.
+    let answers = scenario.questions.iter().flat_map(|question| &question.answers);
+    let answer_actions = answers.flat_map(|answer| &answer.script);
+    let mut lines: Vec<String> = answer_actions.map(|entry| scenario.action_line(entry.at, &entry.action)).collect();
+    lines.sort();
+    stable_hash(&(run.to_text() + &lines.join("\n")))
 }

@@ -13,7 +13,9 @@ use serde::{Deserialize, Serialize};
 use crate::lesson::Progress;
 
 /// The local storage key of the course progress.
-pub const PROGRESS_KEY: &str = "monscope-guesses";
+pub const PROGRESS_KEY: &str = "monscope-progress-v2";
+/// The local storage key of the course progress in format 1.
+pub const FORMER_PROGRESS_KEY: &str = "monscope-guesses";
 /// The start of the local storage key of the last run that the user changed.
 pub const LAST_RUN_KEY: &str = "monscope-last";
 

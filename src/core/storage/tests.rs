@@ -60,7 +60,7 @@ fn two_tabs_keep_all_progress_whenever_the_storage_is_full() {
             let choice = sequence >> (2 * step);
             let tab = &tabs[choice % 2];
             tab.backend().is_local_full.set(choice / 2 % 2 == 1);
-            let mut progress = Progress::parse(&tab.get(Local, PROGRESS_KEY).unwrap_or_default());
+            let mut progress = Progress::parse(&tab.get(Local, PROGRESS_KEY).unwrap_or_default(), "");
             progress.record_finished(&step.to_string());
             expected.record_finished(&step.to_string());
             tab.set(Local, PROGRESS_KEY, progress.to_json(), Policy::default());

@@ -5,7 +5,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use js_sys::{Math, Number, Object};
-use monscope_core::storage::{Area, Backend, PROGRESS_KEY, Storage};
+use monscope_core::storage::{Area, Backend, FORMER_PROGRESS_KEY, PROGRESS_KEY, Storage};
 use web_sys::window;
 use yew::Callback;
 
@@ -21,7 +21,8 @@ pub(crate) struct BrowserBackend {
 
 impl BrowserBackend {
     fn open(&self, area: Area, key: &str) -> Option<web_sys::Storage> {
-        if !self.is_standalone && (area, key) != (Area::Local, PROGRESS_KEY) {
+        let is_progress = area == Area::Local && [PROGRESS_KEY, FORMER_PROGRESS_KEY].contains(&key);
+        if !self.is_standalone && !is_progress {
             return None;
         }
 

@@ -4,6 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::num::NonZeroU32;
 use std::rc::Rc;
 
+use monscope_core::lesson::adapt_bookmark;
 use monscope_core::mon::Time;
 use monscope_core::page_url::{PageUrl, StoryStart};
 use monscope_core::player::api::calls::{Call, Problem};
@@ -56,7 +57,8 @@ impl Page {
         let standalone = config.standalone;
         let handover = if standalone { EntryState::take_handover() } else { String::new() };
         let storage = StorageHandle::new(standalone, &handover);
-        let saved_run = restore_after_reload(&mut config, &storage);
+        let mut bookmark = EntryState::current().lesson_bookmark;
+        let saved_run = restore_after_reload(&mut config, &mut bookmark, &storage);
         let is_restored = saved_run.is_some();
         let requested_view = saved_run.as_ref().map_or(View::for_mode(config.url.requested_mode()), SavedRun::view);
 
@@ -79,7 +81,7 @@ impl Page {
             ui.case.apply(change);
         }
 
-        let run = create_run(scenario, &config, saved_run.as_ref(), &mut ui);
+        let run = create_run(scenario, &config, saved_run.as_ref(), &bookmark, &mut ui);
         let should_play = open_url(&config.url, &run, default_start, standalone, requested_view == View::Run);
         select_from_url(&config.url, &run, &mut ui);
         let ring = Ring::new(container, &run, lang).ok_or_else(|| cannot_render_error(lang))?;
@@ -222,8 +224,13 @@ impl Page {
     }
 }
 
-/// Makes `config` open what the page showed before a reload. Returns the saved run, unless the URL opens it anyway.
-fn restore_after_reload(config: &mut ElementConfig, storage: &StorageHandle) -> Option<SavedRun> {
+/// Makes `config` and the lesson's `bookmark` open what the page showed before a reload. Returns the saved run, unless
+/// the URL opens it anyway.
+fn restore_after_reload(
+    config: &mut ElementConfig,
+    bookmark: &mut String,
+    storage: &StorageHandle,
+) -> Option<SavedRun> {
     let mut saved_run = SavedRun::load_after_reload(storage)?;
     config.url.theme = saved_run.theme.unwrap_or(config.url.theme);
     let url_scenario = config.scenario().ok();
@@ -233,6 +240,9 @@ fn restore_after_reload(config: &mut ElementConfig, storage: &StorageHandle) -> 
         let has_same_run = url_scenario.as_ref() == Some(&saved_run.scenario);
         if has_same_run && saved_run.view() == View::Run && EntryState::current().practice_bookmark.is_empty() {
             config.url = saved_run.with_position(&config.url);
+        }
+        if !has_same_run && let Some(lesson) = &url_scenario {
+            *bookmark = adapt_bookmark(bookmark, &saved_run.scenario, lesson);
         }
         return None;
     }
@@ -289,12 +299,18 @@ fn offer_for_diagnosis(config: &ElementConfig, scenario: &Scenario, text: Option
 }
 
 /// Creates the run at its start, with the progress and the simulation that the page had before a reload.
-fn create_run(scenario: Scenario, config: &ElementConfig, saved_run: Option<&SavedRun>, ui: &mut UiState) -> RunHandle {
+fn create_run(
+    scenario: Scenario,
+    config: &ElementConfig,
+    saved_run: Option<&SavedRun>,
+    bookmark: &str,
+    ui: &mut UiState,
+) -> RunHandle {
     let run = RunHandle::new(scenario);
     if let Some(SavedRun { scenario, held_story: Some(story), .. }) = saved_run {
-        run.story().load_saved(scenario, Some(story), &EntryState::current().lesson_bookmark);
+        run.story().load_saved(scenario, Some(story), bookmark);
     } else if config.standalone {
-        run.story().restore_bookmark(&EntryState::current().lesson_bookmark);
+        run.story().restore_bookmark(bookmark);
     }
 
     if let Some(saved_run) = saved_run {

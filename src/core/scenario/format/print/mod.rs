@@ -14,7 +14,7 @@ use crate::sim::{Action, MonSpec, default_name};
 impl Scenario {
     /// Formats the scenario in the text format.
     pub fn to_text(&self) -> String {
-        // Saved drafts and `compare real` lines hold a hash of this text, so changing it needs a migration.
+        // Drafts, progress and `compare real` lines hold a hash of this text, so changing it needs a migration.
         let names = Names { is_text_format: true, ..Names::new(self) };
         self.unsolved_line() + &text::print(value::encode_scenario(&names).fields(), self)
     }
