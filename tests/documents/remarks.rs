@@ -80,8 +80,8 @@ fn lines_without_effect_get_a_warning() {
         ),
         (
             "edition modern\ndisallowed 0\nat 9s disallow b",
-            "The `classic` strategy ignores the list of disallowed leaders, so mon.a, mon.b can still be elected. To apply \
-             the list, use `strategy disallow`.",
+            "The `classic` strategy ignores the list of disallowed leaders, so mon.a, mon.b can still be elected. \
+             To apply the list, use `strategy disallow`.",
         ),
         (
             "edition modern\nstrategy connectivity\ntiebreaker 2\nmon 0 location dc1",

@@ -16,8 +16,9 @@ test("a faulty scenario has the same error in the editor and in an export", () =
   withPage({}, async (page) => {
     await page.open(EDITOR);
     for (const { text, line, advice } of CASES) {
+      const hasText = advice.replaceAll("`", "");
       const findError = (parent) =>
-        parent.getByRole("listitem").filter({ hasText: `Line ${line}` }).filter({ hasText: advice.replaceAll("`", "") });
+        parent.getByRole("listitem").filter({ hasText: `Line ${line}` }).filter({ hasText });
 
       await textBox(page).fill(text);
       await findError(page.region).waitFor();

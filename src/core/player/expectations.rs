@@ -47,8 +47,8 @@ impl Expectations {
         Self { first_fault_at: first_fault.map_or(Time::ZERO, |fault| fault.at), ..Self::new(&scenario.expects) }
     }
 
-    /// Whether the `expect by` line at `index` was met before the first fault, but is false at its deadline. Such a line
-    /// passes, although its author meant it to test the recovery.
+    /// Whether the `expect by` line at `index` was met before the first fault, but is false at its deadline. Such a
+    /// line passes, although its author meant it to test the recovery.
     pub(crate) fn is_misleading(&self, index: usize) -> bool {
         self.misleading_rows.contains(&index)
     }
