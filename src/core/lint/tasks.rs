@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 
 use crate::input::mask_secret_keys;
 use crate::lesson::idle_attempt::{IdleAttempt, IdleOutcome};
+use crate::mon::Span;
 use crate::player::{Breakpoint, Player};
 use crate::scenario::format::text::quote;
 use crate::scenario::mistakes::positions::{field_position, items_by_time, list_items};
@@ -58,7 +59,7 @@ impl TaskChecks {
                 mistakes.push(AuthorMistake::error(*goal_position, message));
             }
             IdleOutcome::MetAt(at) => {
-                let message = Phrase::MistakeGoalByScript.with("at", at.to_string());
+                let message = Phrase::MistakeGoalByScript.with("at", at.round_up(Span::from_ms(1)).to_string());
                 mistakes.push(AuthorMistake::error(*goal_position, message));
             }
             IdleOutcome::NotMet => {}

@@ -71,6 +71,7 @@ fn all_errors(draft: &Draft) -> Vec<ExportError> {
 
     let mistakes = draft.linter().map_or_default(Linter::export_errors);
     errors.extend(mistakes.into_iter().map(ExportError::from));
+    errors.sort_by_cached_key(|error| u64::from(error.line.unwrap_or_default()));
     errors
 }
 

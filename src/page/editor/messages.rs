@@ -38,10 +38,11 @@ pub(super) fn view(
     page.with_draft(render_messages).unwrap_or_default()
 }
 
-/// Renders the invalid lines, then the other errors, and then the warnings.
+/// Renders the errors in the order of their lines, and then the warnings.
 fn message_items(page: &PageHandle, field: &Rc<EditorField>, draft: &Draft, checks: &CheckResults) -> Vec<Html> {
-    let errors = draft.analysis().problems.iter().chain(&checks.errors);
-    let mut items: Vec<Html> = errors.map(|error| render_problem(page, field, error.clone(), None)).collect();
+    let mut errors = [&draft.analysis().problems[..], &checks.errors].concat();
+    errors.sort_by_cached_key(|error| error.range.start as u64);
+    let mut items: Vec<Html> = errors.into_iter().map(|error| render_problem(page, field, error, None)).collect();
 
     if page.storage.is_standalone()
         && let Some(warning) = page.editor.privacy_warning()
