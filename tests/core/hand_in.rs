@@ -194,10 +194,11 @@ fn the_verdict_names_the_real_reason() {
         ("\"leader b\"*\nrequire pause c", 40, "The attempt did not use `pause c`, which the task requires."),
         ("\"leader c\"*", 40, "The goal is `leader c`, but at 40 s, mon.b is the leader, and the quorum is b c."),
         (
-            "\"never leader b\"*",
+            "\"never serving\"*",
             40,
-            "The goal is `never leader b`, but at 40 s, mon.b is the leader, and the quorum is b c.",
+            "The goal is `never serving`, but at 40 s, mon.b is the leader, and the quorum is b c.",
         ),
+        ("\"never leader b\"*", 40, "This goal is met without any action, so the attempt does not count."),
         ("\"state c probing\"*", 40, "The goal is `state c probing`, but at 40 s, `state c` is peon."),
     ] {
         let mut attempt = attempt_at(&format!("\"Go.\" {task}"));

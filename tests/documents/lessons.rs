@@ -70,7 +70,7 @@ fn mistakes_have_a_line_and_a_column() {
         (CHOICE, "ask 6s id one \"?\" x", 11, "another question already has the id `one`"),
         (CHOICE, "in Chinese \"x\"", 4, "`Chinese` is not a language code"),
         (CHOICE, "in zh x", 7, "expected a translation in quotes"),
-        (CHOICE, "label z in zh \"x\"", 1, "this value is not one of the answers to the preceding question"),
+        (CHOICE, "label z in zh \"x\"", 7, "this is not an answer to the preceding question; write one of `x y`"),
         (
             CHOICE,
             "on x at 5s kill 0",
