@@ -9,7 +9,7 @@ pub(super) enum AnswerMatch {
     /// Its index among the current answers.
     Found(usize),
     Removed,
-    /// It was reworded or removed, and the number of answers has changed too.
+    /// It may have been reworded or replaced.
     Ambiguous,
 }
 
@@ -48,12 +48,26 @@ pub(super) fn match_answer(
     if !appeared.iter().any(can_be_rewording) {
         return AnswerMatch::Removed;
     }
+    // An answer that was only extended, as from "No" to "No, it cannot", may also have moved.
+    let extends_choice = |index: &usize| {
+        let rest = texts[*index].strip_prefix(chosen_text.as_str());
+        rest.is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
+    };
+    if let [index] = appeared.iter().copied().filter(extends_choice).collect::<Vec<_>>()[..] {
+        return AnswerMatch::Found(index);
+    }
     if appeared.len() != disappeared.len() {
         return AnswerMatch::Ambiguous;
     }
 
     match disappeared.iter().zip(&appeared).find(|(old_index, _)| **old_index == chosen) {
+        // Another number makes another answer, or only a more exact one.
+        Some((_, index)) if digits(&texts[*index]) != digits(chosen_text) => AnswerMatch::Ambiguous,
         Some((_, index)) if can_be_rewording(index) => AnswerMatch::Found(*index),
         _ => AnswerMatch::Removed,
     }
+}
+
+fn digits(text: &str) -> String {
+    text.matches(char::is_numeric).collect()
 }

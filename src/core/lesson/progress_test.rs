@@ -136,6 +136,10 @@ fn the_chosen_answer_is_scored_by_the_current_key() {
         ("yes* no", 0, "是 否*", false),
         ("yes* no", 0, "maybe sure* no", true),
         ("yes* no", 1, "maybe yes* never", false),
+        ("Yes* No", 1, r#""No, it cannot" "Yes, it can"*"#, false),
+        // Another number.
+        (r#""5 seconds" "20 seconds"*"#, 0, r#""10 seconds"* "20 seconds""#, false),
+        ("1s..2s* 3s..4s", 0, "1s..2.5s* 3s..4s", true),
         // The chosen answer is gone.
         ("a* b", 1, "a c*", false),
         ("yes* no maybe", 0, "no* maybe", false),
