@@ -244,11 +244,16 @@ fn a_task_that_needs_no_action_gives_no_credit() {
     }
 
     // The linter does not wait this long.
-    let mut attempt = attempt_at("\"Write.\" \"leader b\"*\noption mon_lease 60s\nat 10s kill a");
-    for _ in 0..10 {
-        attempt.play();
+    for actions in [vec![], vec![Action::Heal(None)]] {
+        let mut attempt = attempt_at("\"Write.\" \"leader b\"*\noption mon_lease 60s\nat 10s kill a");
+        for action in actions {
+            attempt.act(action);
+        }
+        for _ in 0..10 {
+            attempt.play();
+        }
+        assert!(attempt.player.world().leader() == Some(MonId(1)) && !attempt.is_solved());
     }
-    assert!(attempt.player.world().leader() == Some(MonId(1)) && !attempt.is_solved());
 }
 
 #[test]

@@ -29,6 +29,11 @@ impl IdleAttempt {
         Self { player, is_met_at_start, end }
     }
 
+    /// Makes the attempt wait at least until `end`.
+    pub(super) fn lasting_until(self, end: Time) -> Self {
+        Self { end: self.end.max(end), ..self }
+    }
+
     /// Simulates at most `steps` steps. Returns the outcome once it is known.
     pub(crate) fn advance(&mut self, steps: usize) -> Option<IdleOutcome> {
         if self.is_met_at_start {

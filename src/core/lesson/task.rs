@@ -89,21 +89,22 @@ impl TaskAttempt {
     pub(super) fn watch_goal(&mut self, player: &mut Player) {
         let goal = self.goal(player).to_owned();
         self.goal_error = match player.add_breakpoint(&goal) {
-            Ok(()) if self.solves_itself(player) => Some(Phrase::TaskSolvesItself.into()),
+            Ok(()) if self.solves_itself(player, Time::ZERO) => Some(Phrase::TaskSolvesItself.into()),
             Ok(()) => None,
             Err(error) => Some(Phrase::TaskBadGoal.with("error", error.message.clone())),
         };
     }
 
-    /// Whether the goal is met without any action. The linter reports this, but a published lesson still opens.
-    fn solves_itself(&self, player: &Player) -> bool {
+    /// Whether the goal is met without any action, by the time that the linter checks or by `until`. The linter reports
+    /// this, but a published lesson still opens.
+    fn solves_itself(&self, player: &Player, until: Time) -> bool {
         let Some(task) = player.scenario().questions.get(self.question_index) else { return false };
         let mut idle_player = Player::new(player.rerun_scenario(false).plain());
         if !idle_player.seek_incrementally(task.at, MAX_IDLE_STEPS) {
             return false;
         }
 
-        let outcome = IdleAttempt::new(idle_player, task.goal()).advance(MAX_IDLE_STEPS);
+        let outcome = IdleAttempt::new(idle_player, task.goal()).lasting_until(until).advance(MAX_IDLE_STEPS);
         matches!(outcome, Some(IdleOutcome::MetAtStart | IdleOutcome::MetAt(_)))
     }
 
@@ -115,6 +116,11 @@ impl TaskAttempt {
         }
         let has_skipped_goal = self.detect_skipped_goal(player);
         if !self.is_at_goal(player) || self.status(player) != TaskStatus::Open {
+            return false;
+        }
+
+        if self.solves_itself(player, player.now()) {
+            self.goal_error = Some(Phrase::TaskNoAction.into());
             return false;
         }
 
@@ -184,7 +190,6 @@ impl TaskAttempt {
         if !self.is_at_goal(player) {
             return None;
         }
-        // A goal can also come by itself, after a longer wait than that of an `IdleAttempt`.
         if user_actions.is_empty() {
             return Some(Phrase::TaskNoAction.into());
         }

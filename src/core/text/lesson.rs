@@ -48,7 +48,7 @@ phrases! {
     TaskBadGoal = "Not solved: the goal of this task is not a valid condition: {error}",
     TaskSolvesItself = "Not solved: this task does not count, because its goal is met without any action. Its author \
         needs to correct it.",
-    TaskNoAction = "Not solved: the goal was reached without any action.",
+    TaskNoAction = "Not solved: by this time, the goal is reached without any action.",
     // The verdict on a hand-in.
     GoalMet = "Goal met",
     GoalNotMet = "Goal not met",
