@@ -183,7 +183,7 @@ class Extension(Documentation):
             poster = re.search(r'poster="([^"]+)"', page.read_text())
             assert poster
             drawn = (page.parent / unquote(poster[1])).read_text()
-            self.assertIn("picture - --moving --notes --theme auto: monitors 3", drawn)
+            self.assertIn("picture --checked - --moving --notes --theme auto: monitors 3", drawn)
             # What can't show it does without, and says nothing.
             self.assertNotIn("[image", (self.build("text") / "deep/index.txt").read_text())
             self.build("latex", latex_documents=[("deep/index", "book.tex", "Monitors", "", "manual")])

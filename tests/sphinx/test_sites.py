@@ -54,7 +54,7 @@ PAGES = {
     "expect-line": Page("false_claim", "mon.a is the leader", text="monitors 3\nexpect at 9s leader c"),
     "claim": Page("false_claim", "mon.b", claim="leader c"),
     "built-in": Page("invalid", "`z` is not a monitor", value="kill z", built_in="leader-dies"),
-    "source": Page("invalid", "`two.txt` was not found", src="two.txt"),
+    "source": Page("invalid", "`two.txt` was not found", src="two.txt", text=""),
     "failover": Page("invalid", "no figure with the id `failvoer`", target="failvoer"),
 }
 

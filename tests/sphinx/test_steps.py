@@ -105,11 +105,10 @@ class Steps(FigureDocumentation):
                :steps:
 
                monitors 3
-               at 10s kill a
-               expect by 60s leader a
+               at 10.000ms kill a
         """)
         self.html()
-        self.assertIn("already met before the first fault", self.log.getvalue())
+        self.assertIn("read as a decimal point", self.log.getvalue())
         self.assertEqual(self.complaints.getvalue(), "")
 
     def test_a_link_that_follows_a_button_does_not_warn(self) -> None:

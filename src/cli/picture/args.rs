@@ -68,6 +68,9 @@ pub(crate) struct Args {
     /// Draw the preview that the page plays while it loads
     #[arg(long, hide = true)]
     pub(super) for_page: bool,
+    /// Only warn about mistakes, because `check` has judged them, with the links that can give a line its effect
+    #[arg(long, hide = true)]
+    pub(super) checked: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]

@@ -27,7 +27,8 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
 
     let kind = args.kind();
-    let mut scenario = input::load_for_export(&args.scenario, lang)?;
+    let load = if args.checked { input::load_scenario } else { input::load_for_export };
+    let mut scenario = load(&args.scenario, lang)?;
     if let Some(seed) = args.seed {
         scenario.seed = seed;
     }

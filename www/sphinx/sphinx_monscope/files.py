@@ -149,7 +149,7 @@ def run(
 def draw(env: BuildEnvironment, arguments: list[str], scenario: str) -> str:
     """Runs ``monscope picture``, and returns the URI of the image; empty without the CLI."""
     # In the author's working directory, the CLI could find a file with the name of a built-in scenario.
-    svg = run("monscope", ["picture", *arguments], scenario, cwd=Path(__file__).parent)
+    svg = run("monscope", ["picture", "--checked", *arguments], scenario, cwd=Path(__file__).parent)
     if svg is None:
         return ""
     path = Path(env.doctreedir) / f"{digest(svg)}.monscope.svg"
