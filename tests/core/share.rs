@@ -9,7 +9,7 @@ use monscope_core::page_url::AddressBar;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, GALLERY};
-use monscope_core::share::{Opening, Sender, Shared};
+use monscope_core::share::{Opening, Sender, Shared, file_errors};
 use monscope_core::sim::{Action, Event};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::menu::cut_off;
@@ -314,15 +314,44 @@ fn what_a_reader_does_never_blocks_an_export() {
     session.player.apply(Action::Kill(vec![MonId(0), MonId(1)])).expect("a valid action");
     assert_eq!(errors(&session, None, text), 0);
 
-    // The action is now a line that makes two others false. A reader who goes on to type has become the author.
-    let mut draft = Draft::from_run(&session.player, Some(text));
-    assert_eq!(errors(&session, Some(&draft), text), 0);
-    draft.set_text(format!("{}# Mine.\n", draft.text()));
-    assert_eq!(errors(&session, Some(&draft), text), 2);
+    // In the editor, the action would make two lines false, so the draft is only the run.
+    let draft = Draft::from_run(&session.player, Some(text));
+    assert!(draft.text().contains("kill a b") && !draft.text().contains("note"), "{}", draft.text());
+    assert_eq!(errors(&session, Some(&Draft::new(draft.text(), draft.run())), text), 0, "also after a reload");
+
+    // A click in the editor is an author's change to a story, but only play in Sandbox.
+    for (text, error_count) in [(text, 2), ("monitors 3\nat 20s kill a\n", 0)] {
+        let mut draft = Draft::new(text, &Scenario::of(3));
+        let mut editing = Session::new(draft.run());
+        editing.player.seek(Time::from_ms(10_000));
+        editing.player.apply(Action::Kill(vec![MonId(0), MonId(1)])).expect("a valid action");
+        draft.record_changes(&editing.player);
+        assert_eq!(errors(&editing, Some(&draft), text), error_count, "{}", draft.text());
+        assert_eq!(file_errors(&editing.share(Some(&draft), Opening::FirstStep).text).len(), error_count);
+    }
+
+    // The reader has chosen `classic`, which makes one line useless and another false.
+    let changed = read("monitors 3\nedition modern\ndisallowed a\nexpect at 9s leader b").expect("a scenario");
+    let changed = Session::new(&changed);
+    assert_eq!(errors(&changed, Some(&Draft::from_run(&changed.player, Some(text))), text), 0);
 
     let faulty_text = text.replace("leader b", "leader c");
     let faulty_story = read(&faulty_text).expect("a story");
     assert_eq!(errors(&Session::new(&faulty_story), None, &faulty_text), 1);
     let with_other_settings = Scenario { monitors: Scenario::of(5).monitors, ..faulty_story };
     assert_eq!(errors(&Session::new(&with_other_settings), None, &faulty_text), 0);
+}
+
+#[test]
+fn a_faulty_lesson_is_not_exported_after_its_text_is_gone() {
+    let Session { player, lesson } =
+        &Session::new(&read("monitors 3\nask 9s \"Go.\" \"leeder b\"*").expect("a lesson"));
+    let errors = Sender { player, lesson, draft: None, is_course_lesson: false }.export_errors(None);
+    assert_eq!(errors.len(), 1);
+
+    let draft = Draft::from_run(player, None);
+    assert_eq!(
+        draft.text().lines().position(|line| line.contains("leeder")),
+        errors[0].line.map(|line| line as usize - 1)
+    );
 }

@@ -62,6 +62,8 @@ fn an_intended_scenario_has_no_mistake() {
         "3\nat 12s cut a - b\nevery 10s from 10s to 1m heal",
         "3\ncompare at 9s pause a\nat 20s resume a",
         "3\nask 5s \"Who?\" a* b\non b at 9s pause a\nat 20s resume a",
+        "3\nask 5s \"Who?\" a* b\non b at 9s pause a\nask 10s \"Who?\" a* b\non b at 20s resume a",
+        "3\nat 9s kill a\nat 20s kill a\ncompare without 9s kill a",
         "3\nask 5s kind task \"Go.\" \"leader b\"*\nat 60s heal",
         "3\noption mon_elector_ping_timeout 3s\ncompare edition modern",
         "3\nedition modern\ndisallowed a\ncompare strategy disallow",

@@ -78,8 +78,12 @@ class Figures(FigureDocumentation):
         self.assertIn('<a data-mon="b" href="#failover">', html)
 
     def test_a_warning_of_the_checker_does_not_fail_a_figure_with_steps(self) -> None:
-        self.write("index", ":mon-do:`boot all`\n\n.. mon-figure::\n   :steps:\n\n   monitors 3\n")
-        self.assertIn('data-do="boot all"', self.html())
+        self.write("index", ":mon-do:`commit 1.000`\n\n.. mon-figure::\n   :steps:\n\n   monitors 3\n")
+        self.assertIn('data-do="commit 1.000"', self.html())
+
+    def test_a_line_that_needs_a_link_for_its_effect_is_drawn(self) -> None:
+        self.write("index", ":mon-do:`cut a - b`\n\n.. mon-figure::\n\n   monitors 3\n   at 60s heal\n")
+        self.assertIn("<img", self.html())
 
     def test_pages_load_only_what_they_use(self) -> None:
         on_click = '.. raw:: html\n\n   <mon-scope load="click"></mon-scope>\n\n'
@@ -181,7 +185,7 @@ class Figures(FigureDocumentation):
         cases = json.loads((Path(__file__).parents[1] / "documents/faulty_scenarios.json").read_text())
         self.write("index", "Index")
         for index, case in enumerate(cases):
-            directive_name = "monscope" if "\nask " in case["text"] else "mon-figure"
+            directive_name = "monscope" if re.search(r"\n(ask|compare) ", case["text"]) else "mon-figure"
             self.write(f"case{index}", f":orphan:\n\n.. {directive_name}::\n\n{textwrap.indent(case['text'], '   ')}")
         self.build("text", *(f"case{index}.rst:" for index in range(len(cases))))
         for index, case in enumerate(cases):

@@ -18,7 +18,7 @@ use crate::player::Player;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::format_duration;
-use crate::scenario::{By, Scenario, Scripted};
+use crate::scenario::{By, ENGINE, Scenario, Scripted};
 use crate::sim::Action;
 use crate::text::{LocalizedText, Phrase};
 use analysis::Analysis;
@@ -31,8 +31,6 @@ const MAX_LISTED_LINES: usize = 6;
 /// A scenario's text, and the run that it describes.
 pub struct Draft {
     text: String,
-    /// The text as it was opened or last typed, without what the page's controls have changed since.
-    typed_text: String,
     analysis: Analysis,
     /// The scenario being played. If the text cannot run at all, this comes from the last text that could.
     run: Scenario,
@@ -56,7 +54,6 @@ impl Draft {
 
         let mut draft = Self {
             text: String::new(),
-            typed_text: String::new(),
             analysis: Analysis::default(),
             run: fallback.without_questions(),
             insertions: Vec::new(),
@@ -70,19 +67,42 @@ impl Draft {
         // Start from the scenario without the user's actions, which `record_changes` adds below.
         let keep_user_actions = false;
         let scenario = player.rerun_scenario(keep_user_actions);
-        let text = if let Some(source) = source
-            && describes_scenario(source, &scenario)
-        {
-            source.to_owned()
-        } else if let Some(entry) = Player::new(scenario.clone()).built_in() {
-            entry.text.to_owned()
-        } else {
-            scenario.to_text_with_names()
+        let written_text = match source {
+            Some(source) if describes_scenario(source, &scenario) => Some(source),
+            _ => Player::new(scenario.clone()).built_in().map(|entry| entry.text),
         };
+        let mut draft =
+            Self::new(&written_text.map_or_else(|| scenario.to_text_with_names(), str::to_owned), &scenario);
 
-        let mut draft = Self::new(&text, &scenario);
+        // A text that had to be generated may have the reader's settings.
+        let is_authored = written_text.is_some() || (scenario.has_story() && !player.tells_built_in_story());
+        let may_be_readers_fault = !is_authored || (player.user_action_count() > 0 && !draft.blocks_export());
+        draft.record_changes(player);
+        if may_be_readers_fault && draft.blocks_export() {
+            return Self::from_recording(player, scenario);
+        }
+        draft
+    }
+
+    /// Creates a draft without the story, which the reader's changes have made false.
+    fn from_recording(player: &Player, mut scenario: Scenario) -> Self {
+        scenario.remove_story();
+        // These expectations are void in the reader's run, and would be false in the draft's.
+        if let Some(first_action) = player.script().iter().find(|entry| entry.by == By::User) {
+            scenario.expects.retain(|expect| expect.when.time() < first_action.at);
+        }
+        if player.tells_built_in_story() {
+            scenario.use_sandbox_title();
+        }
+
+        let scenario = scenario.into_saved_run();
+        let mut draft = Self::new(&scenario.to_text_with_names(), &scenario);
         draft.record_changes(player);
         draft
+    }
+
+    fn blocks_export(&self) -> bool {
+        self.linter().is_some_and(|linter| !linter.export_errors().is_empty())
     }
 
     pub fn text(&self) -> &str {
@@ -103,10 +123,6 @@ impl Draft {
         mask_secret_keys(&self.text).unwrap_or_else(|| self.text.clone())
     }
 
-    pub(crate) fn typed_text(&self) -> &str {
-        &self.typed_text
-    }
-
     /// Starts to look for mistakes in the valid lines. Returns `None` if the text cannot run at all.
     pub fn linter(&self) -> Option<Linter> {
         Some(Linter::from_tree(self.analysis.tree.as_ref()?, self.analysis.scenario.as_ref()?, &[]))
@@ -118,11 +134,6 @@ impl Draft {
     }
 
     pub fn set_text(&mut self, text: String) {
-        self.typed_text.clone_from(&text);
-        self.replace_text(text);
-    }
-
-    fn replace_text(&mut self, text: String) {
         self.analysis = Analysis::new(&text);
         self.text = text;
         if let Some(scenario) = &self.analysis.scenario {
@@ -168,6 +179,7 @@ impl Draft {
         }
 
         let mut text = lines::with_settings(&self.text, &self.run, player.scenario());
+        let first_new_index = self.insertions.len();
         let mut unwritten_boot = self.implicit_boot(player);
         for entry in player.script().iter().filter(|entry| entry.by == By::User) {
             // Any `boot` line turns off the implicit boot of all monitors, so that boot has to be written out first.
@@ -186,7 +198,37 @@ impl Draft {
             }
             self.insertions.push(insertion);
         }
-        self.replace_text(text);
+
+        // Undoing the actions also removes the `engine` line that they needed.
+        if let Some(engine_line) = self.set_text_from_controls(text)
+            && let Some(insertion) = self.insertions.get_mut(first_new_index)
+        {
+            insertion.lines.push((engine_line, 1));
+        }
+    }
+
+    /// Sets a text that the page's controls have changed. In a run without a story, a click must not cause an error, so
+    /// such a click turns the text into a recording, in which errors are only warnings. Returns the line that does so.
+    fn set_text_from_controls(&mut self, text: String) -> Option<String> {
+        let had_errors = self.has_errors();
+        self.set_text(text);
+        if had_errors || !self.has_errors() || self.analysis.scenario.as_ref().is_some_and(Scenario::has_story) {
+            return None;
+        }
+
+        let engine_line = format!("engine {ENGINE}");
+        let recording = Self::new(&problems::add_setting(&self.text, &engine_line).apply(&self.text), &self.run);
+        // In a recording, any `boot` replaces the startup.
+        if recording.run.timeline() != self.run.timeline() {
+            return None;
+        }
+        self.set_text(recording.text);
+        Some(engine_line)
+    }
+
+    /// Whether the text has an error that needs no simulation to find.
+    fn has_errors(&self) -> bool {
+        !self.analysis.problems.is_empty() || self.linter().is_some_and(|linter| linter.has_errors())
     }
 
     /// Returns the initial boot of all monitors, if the player has it although the text does not.
@@ -198,7 +240,7 @@ impl Draft {
 
     /// Rewrites the lines that describe the cluster to match `scenario`. All other lines stay as they are.
     pub fn set_settings(&mut self, scenario: &Scenario) {
-        self.replace_text(lines::with_settings(&self.text, &self.run, scenario));
+        self.set_text_from_controls(lines::with_settings(&self.text, &self.run, scenario));
     }
 
     /// The action that [`Self::undo`] would remove.
@@ -215,7 +257,7 @@ impl Draft {
         for (line, _) in &insertion.lines {
             text = lines::remove_last(&text, line);
         }
-        self.replace_text(text);
+        self.set_text(text);
         Some(insertion.action.at)
     }
 

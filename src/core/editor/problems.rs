@@ -180,7 +180,7 @@ fn likely_unit(number: &str, line_start: &str) -> Option<&'static str> {
 }
 
 /// Returns an edit that replaces the line with the same keyword as `new_line`, or else adds `new_line` below the title.
-fn add_setting(text: &str, new_line: &str) -> TextEdit {
+pub(super) fn add_setting(text: &str, new_line: &str) -> TextEdit {
     let keyword = statement_keyword(new_line);
     if let Some((offset, line)) = with_offsets(text).find(|(_, line)| statement_keyword(line) == keyword) {
         let statement_range = code_range(line);

@@ -186,6 +186,10 @@ fn a_mistake_in_a_lesson_has_a_fix_that_repairs_its_line() {
         (r#"ask 9s "Go." "leeder b"*"#, r#"ask 9s "Go." "leader b"*"#),
         (r#"ask 9s kind task "Go." leader b* # why"#, r#"ask 9s kind task "Go." "leader b"* # why"#),
         (r#"ask 9s kind task "Go." "leader b""#, r#"ask 9s kind task "Go." "leader b"*"#),
+        (
+            "ask 9s \"Go.\" leader b*\nbecause b \"So.\"",
+            "ask 9s kind task \"Go.\" \"leader b\"*\nbecause \"leader b\" \"So.\"",
+        ),
         (r#"ask 9s id x "Go." leader b*"#, r#"ask 9s id x kind task "Go." "leader b"*"#),
         ("ask 9s \"So?\" Yes* No\nbecause no \"It is.\"", "ask 9s \"So?\" Yes* No\nbecause No \"It is.\""),
         ("ask 9s \"So?\" a* \"No one\"\nbecause noone \"\"", "ask 9s \"So?\" a* \"No one\"\nbecause \"No one\" \"\""),

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::calls::{CallTarget, check_class};
 use super::clip::Clip;
 use super::cue::FigurePosition;
+use super::effects::{check_buttons, check_effects, find_useless_action};
 use super::links::LinkAttributes;
 use super::mistakes::{check_controls, offered_actions};
 use super::planner::{Plan, Planner};
@@ -19,7 +20,7 @@ use crate::player::phases::Phases;
 use crate::scenario::mistakes::{has_expectation, has_joined_lines};
 use crate::scenario::syntax::{DocError, Position};
 use crate::scenario::{Scenario, parse};
-use crate::sim::{Action, World};
+use crate::sim::Action;
 use crate::text::{Lang, Phrase};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,7 +81,11 @@ pub fn check_figure(
     let mut scenario = parse(text).unwrap_or_else(|_| spec.scenario.clone());
     scenario.seed = spec.scenario.seed;
     scenario.monitors.clone_from(&spec.scenario.monitors);
-    report.findings = check_scenario(text, &scenario, &offered_actions(&spec, links));
+    let offered_actions = offered_actions(&spec, links);
+    report.findings = check_scenario(text, &scenario, &offered_actions);
+    report
+        .findings
+        .extend(check_buttons(&spec, &offered_actions).map(|error| Finding::about_figure(FindingKind::Invalid, error)));
     let buttons = get_attribute("actions").map(without_secrets).unwrap_or_default();
     check_controls(&spec, &buttons, links, &mut report.findings);
     let mut planner = Planner::new(&spec, links);
@@ -97,7 +102,7 @@ pub fn check_figure(
         // A claim is tested only if its link plays.
         let may_lack_target = follows_buttons && link.expect.is_none();
         let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
-        match check_link(&spec, link, index, &mut planner, &mut position, lang, &mut add_finding) {
+        match check_link(&spec, (link, index), &offered_actions, &mut planner, &mut position, lang, &mut add_finding) {
             Ok(caption) => report.captions[index] = caption,
             Err(error) if may_lack_target && lacks_target(&error) => add_finding(FindingKind::ProbableMistake, error),
             Err(error) => add_finding(FindingKind::Invalid, error),
@@ -152,7 +157,7 @@ fn check_call_is_shown(
         return None;
     }
 
-    // With `steps`, Sphinx would fail the build on a probable mistake, although the figure works.
+    // The figure still shows the function's listing, which may be all that its author wants.
     let kind = if spec.has_steps { FindingKind::Warning } else { FindingKind::ProbableMistake };
     Some(Finding::about_figure(kind, attribute_error("function", Phrase::FigureNoCall)))
 }
@@ -185,8 +190,8 @@ fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> O
 /// Follows the link at `index` from `position`, and returns its final caption.
 fn check_link(
     spec: &FigureSpec,
-    attributes: &LinkAttributes,
-    index: usize,
+    (attributes, index): (&LinkAttributes, usize),
+    offered_actions: &[Action],
     planner: &mut Planner,
     position: &mut Rc<FigurePosition>,
     lang: Lang,
@@ -215,9 +220,9 @@ fn check_link(
 
     let Plan { start, cue, end } = planner.plan(spec, index, &|| position.clone())?;
     if let Some(error) = check_effects(&link.actions, &start.as_ref().unwrap_or(position).player) {
-        // Without `steps`, the reader can give the action its effect with another link or a button.
-        let kind = if spec.has_steps { FindingKind::Invalid } else { FindingKind::ProbableMistake };
-        add_finding(kind, error);
+        // Without `steps`, the reader may give the action its effect with another link or a button.
+        let is_certain = spec.has_steps || find_useless_action(spec, &link.actions, offered_actions).is_some();
+        add_finding(if is_certain { FindingKind::Invalid } else { FindingKind::ProbableMistake }, error);
     }
     *position = end;
 
@@ -239,35 +244,6 @@ fn check_link(
     let summary = call.summary(player, lang).text();
     let explanation = if caption == summary { call.explanation(player, lang).map(|line| line.text()) } else { None };
     Ok(Some([summary, explanation.unwrap_or(caption)].join(" ")))
-}
-
-/// Reports the first of a link's actions that has no effect. `start` is the position from which the link plays.
-fn check_effects(actions: &[Action], start: &Player) -> Option<DocError> {
-    let (first_action, later_actions) = actions.split_first()?;
-    if has_no_effect(first_action, start.world()) {
-        return Some(attribute_error("data-do", Phrase::FigureRedundantAction));
-    }
-    if later_actions.is_empty() {
-        return None;
-    }
-
-    let mut player = start.copy_with_recent_events();
-    for [previous_action, action] in actions.array_windows() {
-        player.apply(previous_action.clone()).ok()?;
-        if has_no_effect(action, player.world()) {
-            let message = Phrase::FigureLaterRedundantAction.with("action", player.scenario().action_text(action));
-            return Some(attribute_error("data-do", message));
-        }
-    }
-    None
-}
-
-fn has_no_effect(action: &Action, world: &World) -> bool {
-    match action {
-        // Even a monitor that is already participating calls an election.
-        Action::QuorumEnter(mon) => !world.is_running(*mon),
-        _ => world.is_redundant(action),
-    }
 }
 
 /// Lists the mistakes of a scenario, which was read from `text`. `controls` are the actions that its figure offers.

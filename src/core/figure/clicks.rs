@@ -50,9 +50,9 @@ impl ClickActions {
         self.0.iter().map(ClickAction::example)
     }
 
-    /// Returns each action as it applies to each monitor.
-    pub(super) fn all(&self) -> impl Iterator<Item = &Action> {
-        self.0.iter().flat_map(|action| &action.by_monitor)
+    /// Returns, for each wildcard, its action on each monitor.
+    pub(super) fn by_wildcard(&self) -> impl Iterator<Item = &[Action]> {
+        self.0.iter().map(|action| &action.by_monitor[..])
     }
 
     /// Says what a click does: "Click a monitor to kill or restart it".

@@ -18,7 +18,7 @@ use crate::text::LocalizedText;
 /// Returns the actions of all links, buttons and clicks.
 pub(super) fn offered_actions(spec: &FigureSpec, links: &[LinkAttributes]) -> Vec<Action> {
     let link_actions = links.iter().filter_map(|link| link.parse(&spec.scenario).ok()).flat_map(|link| link.actions);
-    spec.actions.iter().chain(spec.clicks.all()).cloned().chain(link_actions).collect()
+    spec.actions.iter().chain(spec.clicks.by_wildcard().flatten()).cloned().chain(link_actions).collect()
 }
 
 /// Adds the mistakes in links and buttons to `findings`, each only once. `buttons` is the `actions` attribute.

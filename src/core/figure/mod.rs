@@ -7,6 +7,7 @@ pub mod clicks;
 pub mod clip;
 pub mod code;
 pub mod cue;
+mod effects;
 mod ending;
 pub mod layout;
 pub mod links;

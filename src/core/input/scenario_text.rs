@@ -179,9 +179,10 @@ pub fn is_lone_sentence(text: &str) -> bool {
     text.starts_with("Monitors ") && split_lines(text).count() == 1 && !is_statement(text)
 }
 
-/// Whether a text has a statement or a JSON scenario.
+/// Whether a text has a statement or a JSON scenario. A sentence such as "Title of this figure" does not count.
 pub fn has_statements(text: &str) -> bool {
-    first_statement_line(text).is_some()
+    let lines: Vec<&str> = text.lines().filter(|line| !line.trim_start().starts_with(char::is_uppercase)).collect();
+    first_statement_line(&lines.join("\n")).is_some()
 }
 
 /// Returns the number of the first line that is a statement or begins a JSON scenario.

@@ -14,7 +14,7 @@ pub(super) enum AnswerMatch {
 }
 
 /// Returns the untranslated answers to a question, with one spelling for each monitor.
-pub(super) fn answer_texts(scenario: &Scenario, question_index: usize) -> Vec<String> {
+pub(crate) fn answer_texts(scenario: &Scenario, question_index: usize) -> Vec<String> {
     let spell = |text: &String| match find_monitor(scenario, text) {
         Some(mon) => format!("mon.{}", scenario.monitors[mon.index()].name),
         None => text.clone(),

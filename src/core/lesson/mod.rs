@@ -28,6 +28,7 @@ use std::collections::BTreeMap;
 pub(crate) use answers::with_letter;
 pub use answers::{AnswerLabel, AnswerReport, Verdict, answer_labels};
 pub use bookmark::adapt_bookmark;
+pub(crate) use choice::answer_texts;
 pub use course::{LessonPath, lesson_names, pack_course};
 pub use goal_verdict::GoalVerdict;
 pub use hand_in::MAX_GOAL_STEPS;

@@ -1,5 +1,6 @@
 //! The one list of an author's mistakes, which the editor, the exports, `run` and `check` all report.
 
+mod answers;
 pub(crate) mod claim;
 mod expectations;
 mod tasks;
@@ -43,6 +44,7 @@ impl Linter {
 
     pub(crate) fn from_tree(tree: &Value, scenario: &Scenario, controls: &[Action]) -> Self {
         let mut mistakes = find_mistakes(scenario, tree, controls);
+        mistakes.extend(answers::check(scenario, tree));
         let tasks = TaskChecks::new(scenario, tree, &mut mistakes);
         Self {
             mistakes,
@@ -95,6 +97,11 @@ impl Linter {
         mistakes
     }
 
+    /// Whether an error has been found so far.
+    pub(crate) fn has_errors(&self) -> bool {
+        self.mistakes().iter().any(|mistake| mistake.severity == Severity::Error)
+    }
+
     /// Returns the mistakes that keep the scenario from being exported.
     pub fn export_errors(self) -> Vec<AuthorMistake> {
         // A student hands in a task that is not solved as a recording with a false `expect` line.
@@ -116,5 +123,5 @@ impl Linter {
 /// Whether this is a saved run without a story, such as a hand-in. Its actions and settings may be a reader's, so they
 /// are never errors.
 const fn is_recording(scenario: &Scenario) -> bool {
-    scenario.engine.is_some() && scenario.notes.is_empty() && scenario.questions.is_empty()
+    scenario.engine.is_some() && !scenario.has_story()
 }

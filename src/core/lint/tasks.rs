@@ -6,8 +6,7 @@ use crate::input::mask_secret_keys;
 use crate::lesson::idle_attempt::{IdleAttempt, IdleOutcome};
 use crate::mon::Span;
 use crate::player::{Breakpoint, Player};
-use crate::scenario::format::text::quote;
-use crate::scenario::mistakes::positions::{field_position, items_by_time, list_items};
+use crate::scenario::mistakes::positions::{items_by_time, list_items};
 use crate::scenario::mistakes::{AuthorMistake, check_conditions};
 use crate::scenario::syntax::{Position, Value};
 use crate::scenario::{Question, Scenario};
@@ -28,7 +27,6 @@ impl TaskChecks {
         let mut pending = VecDeque::new();
         for (question, item) in scenario.questions.iter().zip(items_by_time(tree, "ask")) {
             if !question.is_task() {
-                mistakes.extend(check_choice(question, item, scenario));
                 continue;
             }
 
@@ -97,17 +95,4 @@ fn check_rules(task: &Question, scenario: &Scenario) -> Option<LocalizedText> {
     let required_count = (0..rules.require.len()).filter(is_first_occurrence).count();
     let is_over_limit = rules.limit.is_some_and(|limit| required_count > limit as usize);
     is_over_limit.then(|| Phrase::MistakeLimitTooLow.with("count", required_count as u64))
-}
-
-/// Reports a multiple-choice question whose answers are the words of a goal, as in `serving*` or `leader b*`.
-fn check_choice(question: &Question, item: &Value, scenario: &Scenario) -> Option<AuthorMistake> {
-    if question.kind.is_some() {
-        return None;
-    }
-    let goal = question.answers_as_goal()?;
-    Breakpoint::read(&goal, scenario).ok()?;
-
-    let correction = format!("kind task {} {}*", quote(&question.prompt), quote(&goal));
-    let message = Phrase::MistakeGoalAsChoice.with("goal", quote(&goal));
-    Some(AuthorMistake::error(field_position(item, "question"), message).with_correction(correction, Vec::new()))
 }

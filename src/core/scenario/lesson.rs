@@ -151,6 +151,10 @@ impl Scenario {
         self.notes.len() > 1 || !self.questions.is_empty()
     }
 
+    pub const fn has_story(&self) -> bool {
+        !self.notes.is_empty() || !self.questions.is_empty()
+    }
+
     /// Replaces each quiz question with the actions of its correct answer. The editor plays the result, because an
     /// unanswered question would hide the rest of the run.
     pub fn without_questions(&self) -> Self {

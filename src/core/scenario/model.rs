@@ -394,14 +394,17 @@ impl Scenario {
     /// * a boot of all members at 0 s, unless the script has its own startup;
     /// * the actions of each question's first correct answer.
     pub fn timeline(&self) -> Vec<Scripted> {
-        let mut actions = self.script.clone();
-        if self.startup_index().is_none() {
-            actions.insert(0, implicit_boot());
-        }
+        let mut actions = Vec::from_iter(self.implicit_boot());
+        actions.extend(self.script.iter().cloned());
         actions.extend(self.unscripted_actions());
 
         actions.sort_by_cached_key(|scripted| scripted.at.as_micros());
         actions
+    }
+
+    /// Returns the boot of all members at 0 s, unless the script has its own startup.
+    pub(super) fn implicit_boot(&self) -> Option<Scripted> {
+        self.startup_index().is_none().then(implicit_boot)
     }
 
     /// Returns the actions of the `every` lines and the correct answers, unsorted.

@@ -4,7 +4,7 @@ use super::Sender;
 use crate::editor::Draft;
 use crate::input::read;
 use crate::input::source_errors::source_errors;
-use crate::lint::{AuthorMistake, Linter};
+use crate::lint::{AuthorMistake, Linter, Severity};
 use crate::scenario::Scenario;
 use crate::scenario::syntax::DocError;
 use crate::text::LocalizedText;
@@ -37,7 +37,22 @@ impl Sender<'_> {
             return Vec::new();
         }
 
-        source.map_or_default(|source| opened_text_errors(source, self.player.scenario()))
+        let run = self.player.scenario();
+        if let Some(source) = source
+            && let Ok(scenario) = read(source)
+            && (Scenario { seed: run.seed, overlays: run.overlays, ..scenario.clone() }) == *run
+        {
+            return Linter::new(source, &scenario).export_errors().into_iter().map(ExportError::from).collect();
+        }
+
+        // The text is gone after a reload. The run may also have the reader's settings or seed, so only the story of an
+        // author is checked, without its expectations.
+        if !run.has_story() || self.is_course_lesson || self.player.tells_built_in_story() {
+            return Vec::new();
+        }
+        let mut errors = Linter::new(&run.to_text_with_names(), run).export_errors();
+        errors.retain(|error| error.severity == Severity::Error);
+        errors.into_iter().map(ExportError::from).collect()
     }
 }
 
@@ -50,20 +65,6 @@ pub fn file_errors(text: &str) -> Vec<DocError> {
 }
 
 fn draft_errors(draft: &Draft) -> Vec<ExportError> {
-    let errors = all_errors(draft);
-
-    // A click on the page's controls also changes the text, and can make a later line false.
-    let has_only_valid_lines = draft.analysis().problems.is_empty();
-    if !errors.is_empty() && has_only_valid_lines && draft.typed_text() != draft.text() {
-        let typed_draft = Draft::new(draft.typed_text(), draft.run());
-        if all_errors(&typed_draft).is_empty() {
-            return Vec::new();
-        }
-    }
-    errors
-}
-
-fn all_errors(draft: &Draft) -> Vec<ExportError> {
     let mut errors = Vec::new();
     for problem in &draft.analysis().problems {
         errors.push(ExportError { line: problem.line.map(|index| index as u32 + 1), message: problem.message.clone() });
@@ -73,13 +74,4 @@ fn all_errors(draft: &Draft) -> Vec<ExportError> {
     errors.extend(mistakes.into_iter().map(ExportError::from));
     errors.sort_by_cached_key(|error| u64::from(error.line.unwrap_or_default()));
     errors
-}
-
-/// Returns the errors of `source`, unless the page has since loaded another run or changed the settings.
-fn opened_text_errors(source: &str, run: &Scenario) -> Vec<ExportError> {
-    let Ok(scenario) = read(source) else { return Vec::new() };
-    if (Scenario { seed: run.seed, overlays: run.overlays, ..scenario.clone() }) != *run {
-        return Vec::new();
-    }
-    Linter::new(source, &scenario).export_errors().into_iter().map(ExportError::from).collect()
 }

@@ -201,8 +201,7 @@ impl Shared {
         }
 
         let mut shared = Self::from_run(player, scenario);
-        let original = player.scenario();
-        if !original.notes.is_empty() || !original.questions.is_empty() {
+        if player.scenario().has_story() {
             shared.omissions.push(Phrase::ShareOmitsStory.into());
         }
         shared

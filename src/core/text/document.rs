@@ -140,6 +140,7 @@ phrases! {
     DocNoAnswers = "a question must have at least one answer",
     DocNoSuchAnswer = "this is not an answer to the preceding question; write one of `{answers}`",
     DocNoSuchAnswerNear = "this is not an answer to the preceding question; did you mean `{near_answer}`?",
+    DocOtherGoal = "this differs from the answer in the `ask` line above; correct that answer, or this one",
 
     // Mistakes in scenarios that can still run.
     RemarkDown = "The script never starts {mons}. A `boot` of an initial monitor replaces the automatic startup. To \
@@ -187,6 +188,8 @@ phrases! {
     MistakeAllowed = "mon.{name} has not been disallowed",
     MistakeNotCut = "there is no cut, partition or filter for it to undo at that time",
     MistakeDuplicateAnswer = "this question already has this answer; remove or reword one of the two",
+    MistakeLetterAnswer = "this letter is not a monitor, although other answers are shown as monitors; name a monitor, \
+        or write each answer in words",
     MistakeImplicitTask = "a single answer is read as the goal of a task, but this is not a condition: {error}; for a \
         multiple-choice question, add another answer",
     MistakeGoalAsChoice = "this is read as a multiple-choice question; for a task, write `kind task` before the \

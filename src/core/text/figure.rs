@@ -40,8 +40,8 @@ phrases! {
     FigureNoClaim = "expected a condition, such as `leader b`",
     FigureClaimWithoutStep = "not checked, because the link has no `data-do`, `data-play` or `data-reset`",
     FigureNeedsSteps = "the browser ignores this attribute; add `steps` to the figure",
-    FigureRedundantAction = "the first action has no effect at this point; to start over, add `data-reset`",
-    FigureLaterRedundantAction = "`{action}` has no effect after the actions before it; correct or remove it",
+    FigureRedundantAction = "the first action has no effect at this point; correct it or, in a figure with `steps`, \
+        start over with `data-reset`",
     FigureJoinedLines = "a line seems to have several statements; wrap the scenario in <pre> to keep its line breaks",
     ClickHint = "Click a monitor to {effects}",
     ClickOr = " or ",

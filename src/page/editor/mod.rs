@@ -165,10 +165,9 @@ fn delete_if_confirmed(page: &PageHandle, field: &EditorField) {
 
 /// Whether to offer saving the draft as a web page, which requires notes or questions.
 fn offers_web_page(page: &PageHandle) -> bool {
-    let has_text = |scenario: &Scenario| !scenario.notes.is_empty() || !scenario.questions.is_empty();
     site::IS_PACKED
         && site::app_url().is_some()
-        && page.with_draft(|draft| draft.analysis().scenario.as_ref().is_some_and(has_text)) == Some(true)
+        && page.with_draft(|draft| draft.analysis().scenario.as_ref().is_some_and(Scenario::has_story)) == Some(true)
 }
 
 fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {

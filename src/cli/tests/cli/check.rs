@@ -218,6 +218,7 @@ fn ignored_content_and_suspect_actions_are_reported() {
     project.write("site/three.txt", "monitors 3");
     for (html, message) in [
         ("<mon-figure scenario=leader-dies>at 5s kill b</mon-figure>".into(), Some("`scenario` sets")),
+        ("<mon-scope src=../three.txt>Title of this figure</mon-scope>".into(), Some("`src` sets")),
         ("<mon-scope src=../three.txt><p>The article".into(), Some("`src` sets")),
         ("<mon-scope src=../three.txt scenario=leader-dies></mon-scope>".into(), Some("`scenario` is ignored")),
         (

@@ -64,15 +64,6 @@ fn a_comparison_ends_where_either_run_stops() {
 }
 
 #[test]
-fn run_warns_about_a_compared_setting_without_effect() {
-    for format in ["text", "json"] {
-        let output =
-            run_with_stdin(&format!("run - --format {format}"), "monitors 3\ncompare option paxos_min_wait 1s");
-        assert_eq!(output.stderr, "warning: paxos_min_wait has no effect on the simulation; remove it.\n");
-    }
-}
-
-#[test]
 fn a_comparison_that_ends_before_the_run_is_still_reported() {
     let output = run_with_stdin("run - --format text", "monitors 3\ncompare at 10s kill 0\ncompare until 15s");
     assert!(output.stdout.contains("The comparison ends at 15") && output.stdout.contains("≥5.0 s"), "{output:?}");

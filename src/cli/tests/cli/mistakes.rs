@@ -67,7 +67,8 @@ fn a_faulty_scenario_gets_the_same_error_everywhere() {
             assert_eq!(export_errors(&opened, None, Some(text)), errors, "{text}");
         }
 
-        let tags: &[&str] = if text.contains("\nask ") { &["mon-scope"] } else { &["mon-scope", "mon-figure"] };
+        let needs_application = text.contains("\nask ") || text.contains("\ncompare ");
+        let tags: &[&str] = if needs_application { &["mon-scope"] } else { &["mon-scope", "mon-figure"] };
         for tag in tags {
             let output = check(tag, text);
             assert_eq!((output.status, check_errors(&output)), (2, errors.clone()), "{tag}: {text}");
@@ -149,8 +150,16 @@ fn a_figure_that_does_not_do_what_its_author_wrote_is_an_error() {
         (kill_a.clone() + &link("data-reset data-do='kill c'"), "", "", Some("add `steps`")),
         (link("data-play='Paxos::init on b'"), "steps view=code", "", Some("write `Elector::init`")),
         (String::new(), "view=code function='Paxos::init'", "", Some("write `Elector::init`")),
-        (link("data-do='kill a; resume a'"), "steps", "", Some("`resume 0` has no effect")),
-        (kill_a.repeat(2), "steps", "", Some("add `data-reset`")),
+        (link("data-do='kill a; resume a'"), "steps", "", Some("`resume a` has no effect")),
+        (kill_a.repeat(2), "steps", "", Some("mon.a is down")),
+        (link("data-do='quorum exit a'").repeat(2), "steps", "", Some("`data-reset`")),
+        (link("data-do='cut a - b'") + &link("data-do='heal a - c'"), "steps", "", Some("there is no cut")),
+        (link("data-do='add a'"), "steps", "", Some("already in the monmap")),
+        (link("data-do='resume a'"), "from=5s", "", Some("is not paused")),
+        (String::new(), "actions='kill a; resume a'", "", Some("`resume a` has no effect")),
+        (String::new(), "actions='kill *; resume *'", "", Some("`resume a` has no effect")),
+        (String::new(), "actions='boot c; pause c; resume c'", "mon c starts down", None),
+        (String::new(), "actions='resume a'", "at 20s pause a", None),
         (link("data-do='boot A'"), "steps", "", Some("not mon.a")),
         (kill_a.clone(), "stpes", "", Some("did you mean `steps`?")),
         (kill_a.clone(), "", "note 20s \"Hidden.\"", Some("add `steps`")),

@@ -1,7 +1,5 @@
 //! Answers that would give a wrong score.
 
-use std::collections::BTreeSet;
-
 use super::positions::list_items;
 use super::{AuthorMistake, Severity};
 use crate::scenario::Scenario;
@@ -22,15 +20,7 @@ type MarkedAnswer = (String, bool);
 /// Returns at most one mistake for each question of `scenario`, which was read from `tree`.
 pub(super) fn check_answer_keys(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake> {
     let rank_count = scenario.by_rank().len();
-    let check = |question| check_question(question, rank_count).or_else(|| check_duplicates(question));
-    list_items(tree, "ask").iter().filter_map(check).collect()
-}
-
-/// Reports an answer that the student cannot tell from an earlier one.
-fn check_duplicates(question: &Value) -> Option<AuthorMistake> {
-    let mut seen = BTreeSet::new();
-    let duplicate = list_items(question, "answers").iter().find(|answer| !seen.insert(text_of(answer, "text")))?;
-    Some(AuthorMistake::error(duplicate.at, Phrase::MistakeDuplicateAnswer))
+    list_items(tree, "ask").iter().filter_map(|question| check_question(question, rank_count)).collect()
 }
 
 fn check_question(question: &Value, rank_count: usize) -> Option<AuthorMistake> {

@@ -7,7 +7,9 @@ mod joined_lines;
 mod names;
 mod negations;
 mod numbers;
+mod paths;
 pub(crate) mod positions;
+mod script_state;
 mod setup;
 
 use super::syntax::{DocError, Position, Value};
@@ -18,6 +20,7 @@ pub use claims::{has_expectation, looks_like_claim};
 pub use joined_lines::has_joined_lines;
 pub(crate) use names::check_references;
 pub(crate) use numbers::ambiguous_numbers;
+pub(crate) use script_state::ScriptState;
 pub(crate) use setup::{check_disallow, leaves_classic};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,12 +77,13 @@ impl AuthorMistake {
 /// Finds the mistakes of `scenario`, which was read from `tree`. `controls` are the actions that a figure offers to its
 /// reader, which can give a line its effect.
 pub(crate) fn find_mistakes(scenario: &Scenario, tree: &Value, controls: &[Action]) -> Vec<AuthorMistake> {
-    let mut mistakes = setup::check(scenario, tree, controls);
+    let lines = paths::script_lines(scenario, tree);
+    let mut mistakes = setup::check(scenario, tree, &lines, controls);
     if scenario.origin == Origin::Written {
         mistakes.extend(names::check_members(scenario, tree));
     }
     mistakes.extend(check_references(scenario, tree));
-    mistakes.extend(actions::check(scenario, tree, controls));
+    mistakes.extend(actions::check(scenario, &lines, controls));
     mistakes.extend(check_branches(scenario, tree));
     mistakes.extend(ambiguous_numbers(tree));
     mistakes.extend(answer_keys::check_answer_keys(scenario, tree));

@@ -1,5 +1,6 @@
 //! Finds the mistakes that concern a scenario's viewers too: settings without effect, and notes that are not shown.
 
+use super::paths::{ScriptLine, compare_position, script_lines};
 use super::positions::{field_position, item_position, items_by_time, no_statements};
 use super::{AuthorMistake, Severity};
 use crate::mon::release::options::{OPTIONS, Unit};
@@ -7,18 +8,22 @@ use crate::mon::{Edition, MonId, Options, State, Strategy};
 use crate::scenario::format::find_field;
 use crate::scenario::settings::{Group, Setting};
 use crate::scenario::syntax::{Position, Value};
-use crate::scenario::{By, Change, Condition, Origin, Question, Scenario};
+use crate::scenario::{By, Change, Condition, Origin, Scenario};
 use crate::sim::{Action, Starts};
 use crate::text::{LocalizedText, Phrase};
 
-pub(super) fn check(scenario: &Scenario, tree: &Value, controls: &[Action]) -> Vec<AuthorMistake> {
+pub(super) fn check(
+    scenario: &Scenario,
+    tree: &Value,
+    lines: &[ScriptLine],
+    controls: &[Action],
+) -> Vec<AuthorMistake> {
     let warning = |message| AuthorMistake::warning(Position::NOWHERE, message);
     let mut mistakes: Vec<AuthorMistake> = scenario.import_remarks.iter().cloned().map(warning).collect();
     mistakes.extend(scenario.refused_by_ceph().into_iter().map(warning));
 
-    let optional_actions = optional_actions(scenario, controls);
-    mistakes.extend(check_never_started(scenario, tree, &optional_actions));
-    mistakes.extend(check_ignored_disallow(scenario, tree, &optional_actions));
+    mistakes.extend(check_never_started(scenario, tree, lines, controls));
+    mistakes.extend(check_ignored_disallow(scenario, tree, lines, controls));
     mistakes.extend(check_stretch_sites(scenario, tree));
     mistakes.extend(check_release_too_new(scenario, tree));
     mistakes.extend(check_unused_options(scenario, tree));
@@ -33,19 +38,16 @@ pub(super) fn check(scenario: &Scenario, tree: &Value, controls: &[Action]) -> V
     mistakes
 }
 
-/// Returns the actions that only some readers, or only the second run of a comparison, apply.
-fn optional_actions<'a>(scenario: &'a Scenario, controls: &'a [Action]) -> Vec<&'a Action> {
-    let answer_actions = scenario.questions.iter().flat_map(Question::actions);
-    let compared_actions = scenario.compare.iter().filter_map(Change::action).map(|(_, action)| action);
-    controls.iter().chain(answer_actions).chain(compared_actions).collect()
-}
-
 /// Reports monitors that never start. If a script boots specific monitors, the rest stay down unless it starts them
 /// too.
-fn check_never_started(scenario: &Scenario, tree: &Value, optional_actions: &[&Action]) -> Option<AuthorMistake> {
-    let timeline = scenario.timeline();
+fn check_never_started(
+    scenario: &Scenario,
+    tree: &Value,
+    lines: &[ScriptLine],
+    controls: &[Action],
+) -> Option<AuthorMistake> {
     let is_ever_started = |id: MonId| {
-        let mut actions = timeline.iter().map(|entry| &entry.action).chain(optional_actions.iter().copied());
+        let mut actions = lines.iter().map(|line| &line.entry.action).chain(controls);
         actions.any(|action| match action {
             Action::Boot(mons) if mons.is_empty() => true,
             Action::Boot(mons) | Action::Restart(mons) | Action::Wipe(mons) => mons.contains(&id),
@@ -67,21 +69,21 @@ fn check_never_started(scenario: &Scenario, tree: &Value, optional_actions: &[&A
 }
 
 /// Reports leaders that are disallowed under the classic strategy, which ignores that list.
-fn check_ignored_disallow(scenario: &Scenario, tree: &Value, optional_actions: &[&Action]) -> Option<AuthorMistake> {
+fn check_ignored_disallow(
+    scenario: &Scenario,
+    tree: &Value,
+    lines: &[ScriptLine],
+    controls: &[Action],
+) -> Option<AuthorMistake> {
     let compares_strategies = scenario.compare.iter().any(|change| matches!(change, Change::Strategy(_)));
-    let may_leave_classic = compares_strategies || optional_actions.iter().copied().any(leaves_classic);
-    if scenario.strategy != Strategy::Classic || may_leave_classic {
+    if scenario.strategy != Strategy::Classic || compares_strategies || controls.iter().any(leaves_classic) {
         return None;
     }
 
-    let is_disallow = |action: &Action| matches!(action, Action::Disallow(_));
-    let at = match scenario.script.iter().position(|entry| is_disallow(&entry.action)) {
-        Some(index) => item_position(tree, "script", index),
-        None => field_position(tree, "disallowed_leaders"),
-    };
-    let mut timeline = scenario.timeline();
-    timeline.retain(|entry| entry.by == By::Author || !is_disallow(&entry.action));
-    let actions: Vec<Action> = timeline.into_iter().map(|entry| entry.action).collect();
+    let is_disallow = |line: &&ScriptLine| matches!(line.entry.action, Action::Disallow(_));
+    let checked_lines = || lines.iter().filter(|line| line.entry.by == By::Author || !is_disallow(line));
+    let at = checked_lines().find(is_disallow).map_or(field_position(tree, "disallowed_leaders"), |line| line.position);
+    let actions: Vec<Action> = checked_lines().map(|line| line.entry.action.clone()).collect();
     // A change of strategy gives the initial list its effect, but not an earlier `disallow`.
     if actions.iter().any(leaves_classic) {
         return check_disallow(&actions, scenario).map(|message| AuthorMistake::error(at, message));
@@ -146,10 +148,15 @@ fn check_unused_options(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake>
     let option_lines = find_field(tree.fields(), "options");
 
     let mut mistakes = Vec::new();
-    for option in OPTIONS {
-        if option.get(&scenario.options) == option.get(&defaults) {
+    for (index, option) in OPTIONS.iter().enumerate() {
+        let is_compared = |change: &Change| matches!(change, Change::Option(compared, _) if *compared == index);
+        let at = if option.get(&scenario.options) != option.get(&defaults) {
+            option_lines.map_or(Position::NOWHERE, |lines| field_position(lines, option.name))
+        } else if let Some(change_index) = scenario.compare.iter().position(is_compared) {
+            compare_position(tree, change_index)
+        } else {
             continue;
-        }
+        };
 
         let setting = Setting::named(option.name);
         let is_strategy_option = option.unit == Unit::Strategy;
@@ -164,7 +171,6 @@ fn check_unused_options(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake>
         } else {
             continue;
         };
-        let at = option_lines.map_or(Position::NOWHERE, |lines| field_position(lines, option.name));
         mistakes.push(AuthorMistake::error(at, phrase.with("option", option.name)));
     }
     mistakes
@@ -186,7 +192,8 @@ fn check_simultaneous_notes(scenario: &Scenario, tree: &Value) -> Vec<AuthorMist
 impl Scenario {
     /// Returns the mistakes that the scenario's viewers should know about, one sentence each. Most scenarios have none.
     pub fn remarks(&self) -> Vec<LocalizedText> {
-        check(self, &no_statements(), &[]).into_iter().map(|mistake| mistake.message).collect()
+        let tree = no_statements();
+        check(self, &tree, &script_lines(self, &tree), &[]).into_iter().map(|mistake| mistake.message).collect()
     }
 
     /// Lists the monitors that match `predicate`, as in "mon.a, mon.b". Returns `None` if none match.

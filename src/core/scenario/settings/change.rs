@@ -333,7 +333,7 @@ fn try_remap_condition(condition: &mut Condition, remapping: &MonitorRemapping, 
 impl Scenario {
     /// Removes the notes, questions, loops and `hide` lines. Returns whether there were any notes or questions.
     pub(crate) fn remove_story(&mut self) -> bool {
-        let had_story = !self.notes.is_empty() || !self.questions.is_empty();
+        let had_story = self.has_story();
         self.hide.clear();
         self.loops.clear();
         self.notes.clear();

@@ -2,6 +2,7 @@
 
 use super::{fields_of, format_statement, items_of, object, push_field, quote};
 use crate::scenario::format::grammar::{Form, find_field};
+use crate::scenario::mistakes::looks_like_claim;
 use crate::scenario::syntax::{Data, DocError, Field, Position, Value, closest_match};
 use crate::text::Phrase;
 
@@ -87,7 +88,13 @@ fn unknown_answer_error(reference: &Value, answers: &[Value]) -> DocError {
 
     let word = Form::Words.format(reference);
     let other_case = candidates.iter().copied().find(|text| text.eq_ignore_ascii_case(&word));
-    let message = match other_case.or_else(|| closest_match(&word, &candidates)) {
+    let intended = match candidates[..] {
+        [only_answer] => Some(only_answer),
+        _ => other_case.or_else(|| closest_match(&word, &candidates)),
+    };
+    let message = match intended {
+        // This line is right, and the task's goal is misspelled.
+        Some(text) if looks_like_claim(&word) && !looks_like_claim(text) => Phrase::DocOtherGoal.into(),
         Some(text) => Phrase::DocNoSuchAnswerNear.with("near_answer", format_answer(&Value::from(text))),
         None => {
             let answer_list: Vec<String> = values.into_iter().map(format_answer).collect();
