@@ -192,7 +192,7 @@ test("the editor is not in the figure's wasm", async () => {
   }
 });
 
-test("the editor warns about an expectation that only the startup satisfies", () =>
+test("the editor reports an expectation that only the startup satisfies", () =>
   withPage({}, async (page) => {
     const box = textBox(await page.open(EDITOR));
     const warning = page.region.getByRole("listitem").filter({ hasText: "already met before the first fault" });

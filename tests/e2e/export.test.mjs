@@ -138,7 +138,7 @@ test("offline, an animation or slides fail with advice to check the connection",
 
 test("an animation that omits the first fault says so", () =>
   withPage({}, async (page) => {
-    await page.open(address(`monitors 1\nat 10s kill a\n${"at 20s heal\n".repeat(100)}at 1000s restart a\n`));
+    await page.open(address(`engine 1\nmonitors 1\nat 10s kill a\n${"at 20s heal\n".repeat(100)}at 1000s restart a\n`));
     await save(page, "Animation of the run (SVG)");
     await page.region.getByRole("alert").filter({ hasText: /omits the first fault, at 10/ }).waitFor();
   }));
@@ -177,7 +177,7 @@ for (const story of ["leader-dies", "why-majority"]) {
 
 test("an export that reaches the limit of 100 slides says where to continue", () =>
   withPage({}, async (page) => {
-    await page.open(address("title Mine\nmonitors 1\nat 10s heal\nevery 1s from 11s to 119s heal\n"));
+    await page.open(address("title Mine\nengine 1\nmonitors 1\nat 10s heal\nevery 1s from 11s to 119s heal\n"));
     const { bytes } = await save(page, "One image per step (ZIP)");
     assert.ok(bytes.includes("mine-001.png") && bytes.includes("mine-100.png"));
     await page.region.getByRole("alert").filter({ hasText: /first 100 slides.*--from 110s/ }).waitFor();

@@ -7,13 +7,13 @@ import { EDITOR, textBox } from "./states/editor.mjs";
 const withPage = harness();
 const LOOSE = "Monitors: a, b, c\nAt 0,1 min cut a-b.\nAT 0.2m KILL c\nnote 12 s “Arrêté.”\n";
 
-test("the editor runs loose spellings, fixes a synonym and warns about an action without effect", () =>
+test("the editor runs loose spellings, fixes a synonym and reports an action without effect", () =>
   withPage({}, async (page) => {
     await page.open(EDITOR);
     await textBox(page).fill(`${LOOSE}at 1m unpause c`);
     await page.button("Fix line 5").click();
     await page.region.getByRole("listitem").filter({ hasText: "at 60s resume c has no effect" }).waitFor();
-    await page.region.getByRole("status").filter({ hasText: "No errors." }).waitFor();
+    await page.region.getByRole("status").filter({ hasText: "1 error." }).waitFor();
     await page.button("Go to 60 s").click();
     await page.expectMonitor("c", "down");
     page.assertNoComplaints();
