@@ -7,6 +7,7 @@ use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::share::{Opening, Shared};
 use monscope_core::text::{Lang, LocalizedText, Phrase, escape_xml};
 use monscope_core::view::caption::{scenario_name, title};
+use monscope_core::view::note;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -67,7 +68,7 @@ async fn download(page: PageHandle, mut content: Content, open_lesson: Option<Le
     let html = match build(&mut content, open_lesson.as_ref(), lang).await {
         Ok(html) => html,
         Err(sentences) => {
-            let lines = sentences.iter().map(|sentence| sentence.line(lang)).collect();
+            let lines = sentences.iter().map(|sentence| note::line(&sentence.text(lang))).collect();
             page.dispatch(Change::Notice(Some(Notice { is_error: true, lines })));
             return;
         }
