@@ -177,7 +177,7 @@ test("from disk, a real cluster is never stored, and is exported with the chosen
     await reportOf(page).getByRole("heading", { level: 2 }).waitFor();
     await page.page.goForward();
     const editor = (await page.panel("Scenario")).getByRole("textbox");
-    await editor.fill(`${await editor.inputValue()}\nat 99s kill secret\n`);
+    await editor.fill(`${await editor.inputValue()}\nat 99s restart secret\n`);
     await page.gallery();
     await page.page.goBack();
     await page.button("Back to the report").waitFor();
