@@ -79,6 +79,7 @@ impl AuthorMistake {
 pub(crate) fn find_mistakes(scenario: &Scenario, tree: &Value, controls: &[Action]) -> Vec<AuthorMistake> {
     let lines = paths::script_lines(scenario, tree);
     let mut mistakes = setup::check(scenario, tree, &lines, controls);
+    mistakes.extend(setup::check_compared_options(scenario, tree));
     if scenario.origin == Origin::Written {
         mistakes.extend(names::check_members(scenario, tree));
     }

@@ -138,42 +138,52 @@ fn check_release_too_new(scenario: &Scenario, tree: &Value) -> Option<AuthorMist
     Some(AuthorMistake::error(field_position(tree, "mon"), message))
 }
 
-/// Reports options that have no effect in the simulator, in this edition or in this cluster.
 fn check_unused_options(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake> {
-    let modern_groups = Group::ALL.into_iter().filter(|group| group.is_modern());
-    let modern_settings: Vec<Setting> = modern_groups.flat_map(Group::settings).collect();
-    let has_modern_run =
-        scenario.edition == Edition::Modern || scenario.compare.contains(&Change::Edition(Edition::Modern));
     let defaults = Options::default();
     let option_lines = find_field(tree.fields(), "options");
 
     let mut mistakes = Vec::new();
     for (index, option) in OPTIONS.iter().enumerate() {
-        let is_compared = |change: &Change| matches!(change, Change::Option(compared, _) if *compared == index);
-        let at = if option.get(&scenario.options) != option.get(&defaults) {
-            option_lines.map_or(Position::NOWHERE, |lines| field_position(lines, option.name))
-        } else if let Some(change_index) = scenario.compare.iter().position(is_compared) {
-            compare_position(tree, change_index)
-        } else {
-            continue;
-        };
-
-        let setting = Setting::named(option.name);
-        let is_strategy_option = option.unit == Unit::Strategy;
-        let needs_modern_edition =
-            is_strategy_option || setting.is_some_and(|setting| modern_settings.contains(&setting));
-        let phrase = if option.idle {
-            Phrase::RemarkIdle
-        } else if needs_modern_edition && !has_modern_run {
-            Phrase::RemarkModern
-        } else if is_strategy_option && !scenario.is_new() {
-            Phrase::RemarkNewOnly
-        } else {
-            continue;
-        };
-        mistakes.push(AuthorMistake::error(at, phrase.with("option", option.name)));
+        if option.get(&scenario.options) != option.get(&defaults) {
+            let at = option_lines.map_or(Position::NOWHERE, |lines| field_position(lines, option.name));
+            mistakes.extend(check_option(scenario, index, at));
+        }
     }
     mistakes
+}
+
+/// These are not among the remarks, because a comparison shows its own caveats.
+pub(super) fn check_compared_options(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake> {
+    let mut mistakes = Vec::new();
+    for (index, change) in scenario.compare.iter().enumerate() {
+        if let Change::Option(option_index, _) = change {
+            mistakes.extend(check_option(scenario, *option_index, compare_position(tree, index)));
+        }
+    }
+    mistakes
+}
+
+/// Reports an entry of [`OPTIONS`] that has no effect in the simulator, in this edition or in this cluster.
+fn check_option(scenario: &Scenario, option_index: usize, at: Position) -> Option<AuthorMistake> {
+    let option = &OPTIONS[option_index];
+    let modern_groups = Group::ALL.into_iter().filter(|group| group.is_modern());
+    let modern_settings: Vec<Setting> = modern_groups.flat_map(Group::settings).collect();
+    let is_strategy_option = option.unit == Unit::Strategy;
+    let needs_modern_edition =
+        is_strategy_option || Setting::named(option.name).is_some_and(|setting| modern_settings.contains(&setting));
+    let has_modern_run =
+        scenario.edition == Edition::Modern || scenario.compare.contains(&Change::Edition(Edition::Modern));
+
+    let phrase = if option.idle {
+        Phrase::RemarkIdle
+    } else if needs_modern_edition && !has_modern_run {
+        Phrase::RemarkModern
+    } else if is_strategy_option && !scenario.is_new() {
+        Phrase::RemarkNewOnly
+    } else {
+        return None;
+    };
+    Some(AuthorMistake::error(at, phrase.with("option", option.name)))
 }
 
 fn check_simultaneous_notes(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake> {
