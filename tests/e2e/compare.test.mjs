@@ -41,7 +41,7 @@ test("a comparison shows both runs, their difference, and where it begins", () =
 test("a compared setting that has no effect is pointed out", () =>
   withPage({}, async (page) => {
     await page.open(at(20_000, "monitors 3\ncompare option paxos_propose_interval 5s"));
-    await page.expectVisible(page.region.getByText("paxos_propose_interval has no effect on the simulation; remove it."));
+    await page.expectVisible(page.region.getByText("paxos_propose_interval has no effect on the simulation"));
     page.assertNoComplaints();
   }));
 

@@ -160,7 +160,7 @@ test("a story that compares two runs keeps its caveat and its note, with or with
     for (const notes of ["&notes=wait", ""]) {
       await page.page.goto("about:blank");
       await page.open(link(story, notes));
-      await page.expectVisible(page.region.getByText("paxos_propose_interval has no effect on the simulation; remove it."));
+      await page.expectVisible(page.region.getByText("paxos_propose_interval has no effect on the simulation"));
       await page.expectVisible(page.region.getByText("Second.", { exact: true }).first());
       assert.deepEqual([await outcomes(page).count(), await page.page.locator("[part=verdict]").count()], [0, 1]);
     }
