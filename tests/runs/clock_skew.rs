@@ -116,7 +116,7 @@ fn a_jump_causes_an_election_in_four_cases_and_only_up_to_pacific() {
                 let timeout = events(&player, EventKind::Timer).find(|it| it.timer == Some(Timer::LeaseTimeout));
                 assert_eq!(timeout.is_some(), has_election, "{lines}");
                 if let Some(timeout) = timeout {
-                    let cause = timeout.missing.and_then(|id| player.event(id)).expect("an explanation");
+                    let cause = timeout.related.and_then(|id| player.event(id)).expect("an explanation");
                     assert_eq!(cause.kind, EventKind::User, "{lines}");
                     assert!(mon == LEADER || timeout.at.since(cause.at) <= Span::from_secs(3), "{lines}");
                     let direction = if mon == LEADER { "mon.a jumped back" } else { "mon.c jumped forward" };

@@ -296,7 +296,7 @@ fn lossy_sessions_drop_duplicate_and_reorder_messages() {
     assert!(events.iter().filter(lost).count() >= 2);
     for event in events.iter().filter(lost) {
         assert!([[1, 2], [2, 1]].contains(&ends(event)));
-        let cause = event.missing.and_then(|id| player.event(id));
+        let cause = event.related.and_then(|id| player.event(id));
         assert!(cause.is_some_and(|event| event.kind == EventKind::User));
     }
 }

@@ -92,10 +92,10 @@ fn a_lease_timeout_is_traced_to_the_killed_leader() {
     let timeout = find_event(&player, |event| event.timer == Some(Timer::LeaseTimeout));
     let armed_by = timeout.cause.and_then(|id| player.event(id)).expect("the event that armed the timer");
     assert_eq!(armed_by.message, Some(Kind::Lease));
-    let missing = timeout.missing.and_then(|id| player.event(id)).expect("the cause of the timeout");
+    let missing = timeout.related.and_then(|id| player.event(id)).expect("the cause of the timeout");
     // The timeout points to the kill, either directly or through a lease that was dropped because of it.
     let death =
-        if missing.kind == EventKind::Drop { missing.missing.and_then(|id| player.event(id)) } else { Some(missing) };
+        if missing.kind == EventKind::Drop { missing.related.and_then(|id| player.event(id)) } else { Some(missing) };
     let death = death.expect("the cause of the loss");
     assert_eq!(death.kind, EventKind::User);
     assert_eq!(player.action(death).map(|scripted| &scripted.action), Some(&Action::Kill(vec![A])));
@@ -371,7 +371,7 @@ fn an_election_timeout_is_traced_to_a_message_ignored_after_quorum_exit() {
     // B and C acked A's last proposal, but A now ignores election messages.
     for mon in [B, C] {
         let expired = find_event(&player, |event| event.mon == Some(mon) && event.timer == Some(Timer::Election));
-        let missing = expired.missing.and_then(|id| player.event(id));
+        let missing = expired.related.and_then(|id| player.event(id));
         assert_eq!(missing.and_then(Event::branch), Some(Branch::Dispatch1));
         assert_eq!(missing.and_then(|event| event.mon), Some(A));
     }
@@ -383,7 +383,7 @@ fn an_ignored_message_is_traced_to_quorum_exit_and_not_to_a_later_command() {
     wait(&mut player, 35_000);
     let ignored =
         find_event(&player, |event| event.at > Time::from_ms(30_000) && event.branch() == Some(Branch::Dispatch1));
-    let command = ignored.missing.and_then(|id| player.event(id));
+    let command = ignored.related.and_then(|id| player.event(id));
     assert_eq!(command.map(|event| event.at), Some(Time::from_ms(10_000)));
 }
 
@@ -473,7 +473,7 @@ fn a_lease_timeout_is_traced_to_a_pause_that_has_ended() {
     apply(&mut player, Action::Resume(vec![A]));
     wait(&mut player, 10);
     let timeout = find_event(&player, |event| event.timer == Some(Timer::LeaseTimeout));
-    let missing = timeout.missing.and_then(|id| player.event(id)).and_then(|event| player.action(event));
+    let missing = timeout.related.and_then(|id| player.event(id)).and_then(|event| player.action(event));
     assert_eq!(missing.map(|scripted| &scripted.action), Some(&Action::Pause(vec![A])));
 }
 
@@ -483,7 +483,7 @@ fn a_lease_timeout_is_traced_to_a_pause_and_not_to_an_earlier_restart() {
     wait(&mut player, 55_000);
     let timeout =
         find_event(&player, |event| event.timer == Some(Timer::LeaseTimeout) && event.at > Time::from_ms(40_000));
-    let missing = timeout.missing.and_then(|id| player.event(id)).and_then(|event| player.action(event));
+    let missing = timeout.related.and_then(|id| player.event(id)).and_then(|event| player.action(event));
     assert_eq!(missing.map(|scripted| &scripted.action), Some(&Action::Pause(vec![A])));
 }
 
@@ -496,9 +496,9 @@ fn a_lease_timeout_is_traced_through_the_leader_to_a_paused_peon() {
     apply(&mut player, Action::Pause(vec![C]));
     wait(&mut player, 12_000);
     let timeout = find_event(&player, |event| event.timer == Some(Timer::LeaseTimeout) && event.mon == Some(B));
-    let mut cause = timeout.missing.and_then(|id| player.event(id));
+    let mut cause = timeout.related.and_then(|id| player.event(id));
     while let Some(event) = cause.filter(|event| event.kind != EventKind::User) {
-        cause = event.missing.and_then(|id| player.event(id));
+        cause = event.related.and_then(|id| player.event(id));
     }
     let action = cause.and_then(|event| player.action(event)).map(|scripted| &scripted.action);
     assert_eq!(action, Some(&Action::Pause(vec![C])));

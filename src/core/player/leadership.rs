@@ -96,12 +96,12 @@ fn find_causing_action(event_id: EventId, trace: &Trace) -> Option<u32> {
     let mut event = trace.get(event_id)?;
     for _ in 0..MAX_CAUSE_DEPTH {
         let cause = match (event.kind, event.timer) {
-            (EventKind::User, _) => return Some(event.index),
+            (EventKind::User, _) => return event.script_index(),
             // For a dropped message, follow the event that caused the drop rather than the one that sent the message.
-            (EventKind::Drop, _) => event.missing,
+            (EventKind::Drop, _) => event.related,
             // Stop at a periodic timer, because it fires regardless of any action.
             (EventKind::Timer, Some(Timer::LeaseRenew | Timer::Ping)) => None,
-            _ => event.missing.or(event.cause),
+            _ => event.related.or(event.cause),
         };
         event = trace.get(cause?)?;
     }

@@ -36,7 +36,7 @@ use std::sync::Arc;
 
 use crate::mon::{MonId, Rank, Span, Time};
 use crate::scenario::{By, ConceptSet, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
-use crate::sim::{Action, BadAction, Event, EventDetail, EventId, EventKind, Trace, World};
+use crate::sim::{Action, BadAction, Event, EventDetail, EventId, Trace, World};
 
 pub use breakpoints::Breakpoint;
 use breakpoints::StopConditions;
@@ -296,10 +296,7 @@ impl Player {
     }
 
     pub fn action(&self, event: &Event) -> Option<&Scripted> {
-        if event.kind != EventKind::User {
-            return None;
-        }
-        self.timeline.entries.get(event.index as usize)
+        self.timeline.entries.get(event.script_index()? as usize)
     }
 
     /// Returns the last action other than a boot, and how long map updates have been blocked since that action.

@@ -7,7 +7,7 @@ use crate::mon::message::Request;
 use crate::mon::monitor::Store;
 use crate::mon::{Input, MonId, MonMap, State, Time};
 use crate::sim::{
-    Action, BadAction, Event, EventId, EventKind, HealLink, How, Loss, Session, Starts, Task, Trace, World,
+    Action, BadAction, Event, EventId, EventKind, HealLink, How, Loss, Payload, Session, Starts, Task, Trace, World,
 };
 
 impl World {
@@ -113,7 +113,8 @@ impl World {
     /// Records an action's event, and notes the action in the statistics and the invariant checker.
     fn record_action(&mut self, action: &Action, script_index: u32, trace: &mut Trace) -> EventId {
         let (mon, peer) = action.targets();
-        let draft_event = Event { peer, index: script_index, ..self.draft_event(EventKind::User, mon) };
+        let payload = Payload::ScriptIndex(script_index);
+        let draft_event = Event { peer, payload, ..self.draft_event(EventKind::User, mon) };
         let event = self.record(draft_event, trace);
 
         if !matches!(action, Action::Boot(_)) {
@@ -357,12 +358,12 @@ mod tests {
         }
         world.run_until(Time::from_ms(30_000), &mut trace);
         let events = trace.events().iter();
-        let filter_event = events.clone().find(|event| event.index == 1).map(|event| event.id);
+        let filter_event = events.clone().find(|event| event.script_index() == Some(1)).map(|event| event.id);
         let drop_events: Vec<&Event> = events.filter(|event| event.kind == EventKind::Drop).collect();
         assert!(drop_events.len() >= 2, "a lease is renewed every 3 s");
         for event in drop_events {
             assert_eq!((event.mon, event.peer), (Some(a), Some(b)));
-            assert_eq!((event.message, event.missing), (Some(Kind::Lease), filter_event));
+            assert_eq!((event.message, event.related), (Some(Kind::Lease), filter_event));
             assert!(event.at < Time::from_ms(16_000));
         }
         assert_eq!(world.leader(), Some(a));

@@ -31,6 +31,6 @@ pub(crate) use network::all_links;
 pub use network::{Flight, HELD_MAX, How, Link, LinkState, Network, Session, Share, Wire};
 pub(crate) use queue::{Queue, Task};
 pub use random::{Purpose, RandomStream};
-pub use trace::{EVENTS_KEPT, Event, EventId, EventKind, Loss, MARKS_KEPT, Trace};
+pub use trace::{EVENTS_KEPT, Event, EventId, EventKind, Loss, MARKS_KEPT, Payload, Trace};
 pub use world::{EventDetail, SyncSetback, World};
 pub(crate) use world::{EventFilter, Skew};

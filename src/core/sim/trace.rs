@@ -4,7 +4,7 @@ use std::num::NonZeroU32;
 
 use crate::mon::decision::Step;
 use crate::mon::rank::MONITORS_MAX;
-use crate::mon::{Branch, Kind, MonId, RankSet, State, Time, Timer, named};
+use crate::mon::{Branch, Kind, MonId, Rank, RankSet, State, Time, Timer, named};
 use crate::sim::Property;
 
 /// The 1-based id of an event within a run.
@@ -30,7 +30,7 @@ named! {
         Command => "command",
         Send => "send",
         Deliver => "deliver",
-        /// A message is lost. `cause` is the send event, and `missing` is the event responsible for the loss.
+        /// A message is lost. `cause` is the send event, and `related` is the event responsible for the loss.
         Drop => "drop",
         Timer => "timer",
         State => "state",
@@ -84,8 +84,38 @@ pub(crate) const PATH_MAX: usize = 8;
 /// The number of branch ids that fit in one `u64` when an event is hashed. Any further branches go in a second `u64`.
 const BRANCHES_PER_WORD: usize = 4;
 
-/// The bit that marks a violation as caused by a duplicated message, in [`Event::index`].
-const DUPLICATE_FLAG: u32 = 1 << 16;
+/// The data that only some kinds of [`Event`] have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Payload {
+    None,
+    /// For [`EventKind::User`], the action's index in the script.
+    ScriptIndex(u32),
+    /// For [`EventKind::Victory`].
+    WinnerRank(Rank),
+    /// For [`EventKind::Violation`].
+    Violation {
+        property: Property,
+        is_due_to_duplicate: bool,
+    },
+    /// For [`EventKind::Timecheck`], one bit for each monitor with clock skew.
+    SkewMask(u32),
+    /// For an input that counted a vote, the candidate's votes so far and the size of its monmap.
+    VoteTally {
+        votes: u8,
+        members: u8,
+    },
+}
+
+impl Payload {
+    /// Returns the tally after `step`, if it counts a vote.
+    pub(super) fn vote_tally(step: &Step) -> Option<Self> {
+        if !step.branch.counts_vote() {
+            return None;
+        }
+        let [voters, member_count, _] = step.values;
+        Some(Self::VoteTally { votes: voters.count_ones() as u8, members: member_count as u8 })
+    }
+}
 
 /// An entry in the trace. To stay small, it omits the monitor's full state and the values behind its decisions, which
 /// are recomputed on demand.
@@ -96,7 +126,7 @@ pub struct Event {
     pub cause: Option<EventId>,
     /// A related earlier event: the fault behind a timeout or a lost message, or the event that a violation conflicts
     /// with.
-    pub missing: Option<EventId>,
+    pub related: Option<EventId>,
     pub at: Time,
     pub kind: EventKind,
     pub mon: Option<MonId>,
@@ -118,15 +148,7 @@ pub struct Event {
     pub quorum: RankSet,
     /// The distinct decision branches that the monitor's handler took, in order of first occurrence.
     pub path: [Option<Branch>; PATH_MAX],
-    /// A value whose meaning depends on `kind`:
-    ///
-    /// - [`EventKind::User`]: the action's index in the script.
-    /// - [`EventKind::Victory`]: the winner's rank.
-    /// - [`EventKind::Violation`]: see [`Self::violated_property`] and [`Self::is_due_to_duplicate`].
-    /// - [`EventKind::Timecheck`]: a bit mask of the monitors with clock skew.
-    /// - [`EventKind::Deliver`] of a counted vote: the votes so far in the upper 16 bits, and the size of the
-    ///   candidate's monmap in the lower 16.
-    pub index: u32,
+    pub payload: Payload,
 }
 
 impl Event {
@@ -138,41 +160,38 @@ impl Event {
         self.branches().last()
     }
 
-    /// For the delivery of a counted vote, the candidate's votes so far and the size of its monmap.
+    /// For an action, its index in the script.
+    pub const fn script_index(&self) -> Option<u32> {
+        let Payload::ScriptIndex(index) = self.payload else { return None };
+        Some(index)
+    }
+
+    /// For a victory, the winner's rank.
+    pub const fn winner_rank(&self) -> Option<Rank> {
+        let Payload::WinnerRank(rank) = self.payload else { return None };
+        Some(rank)
+    }
+
+    /// The candidate's votes so far and the size of its monmap. Both are 0 if the event counted no vote.
     pub(crate) const fn vote_tally(&self) -> (u32, u32) {
-        (self.index >> 16, self.index & 0xffff)
-    }
-
-    /// Returns the `index` that records the vote counted in `step`, if it counts one.
-    pub(super) fn pack_vote_tally(step: &Step) -> Option<u32> {
-        if !step.branch.counts_vote() {
-            return None;
-        }
-        let [voters, member_count, _] = step.values;
-        Some(voters.count_ones() << 16 | member_count as u32)
-    }
-
-    /// Returns the `index` of a violation.
-    pub(super) const fn pack_violation(property: Property, is_due_to_duplicate: bool) -> u32 {
-        property as u32 | if is_due_to_duplicate { DUPLICATE_FLAG } else { 0 }
+        let Payload::VoteTally { votes, members } = self.payload else { return (0, 0) };
+        (votes as u32, members as u32)
     }
 
     /// The property whose violation this event reports, if any.
-    pub fn violated_property(&self) -> Option<Property> {
-        if self.kind != EventKind::Violation {
-            return None;
-        }
-        Property::ALL.get((self.index & !DUPLICATE_FLAG) as usize).copied()
+    pub const fn violated_property(&self) -> Option<Property> {
+        let Payload::Violation { property, .. } = self.payload else { return None };
+        Some(property)
     }
 
     /// For a violation, whether a duplicated message caused it.
     pub const fn is_due_to_duplicate(&self) -> bool {
-        self.index & DUPLICATE_FLAG != 0
+        matches!(self.payload, Payload::Violation { is_due_to_duplicate: true, .. })
     }
 
     /// The monitors that a time check found to have clock skew. Empty for other events.
     pub fn skewed(&self) -> impl Iterator<Item = MonId> + use<> {
-        let skew_mask = if self.kind == EventKind::Timecheck { self.index } else { 0 };
+        let skew_mask = if let Payload::SkewMask(mask) = self.payload { mask } else { 0 };
         RankSet(skew_mask.into()).iter().map(|bit| MonId(bit.0))
     }
 
@@ -205,7 +224,7 @@ impl Event {
             self.at.as_micros(),
             packed_discriminants << 16 | encode_mon(self.mon) << 8 | encode_mon(self.peer),
             u64::from(self.epoch) << 32 | u64::from(self.message_epoch),
-            encode_event_id(self.cause) << 32 | encode_event_id(self.missing),
+            encode_event_id(self.cause) << 32 | encode_event_id(self.related),
             packed_branches,
             self.quorum.0,
         ]

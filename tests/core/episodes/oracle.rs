@@ -54,7 +54,7 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
         && step.round.as_ref().is_none_or(is_round_true)
         && step.remarks.iter().all(|remark| is_remark_true(*remark, step, player))
         && match step.kind {
-            StepKind::NoEffect(index) => event.index == index && effects().count() == 0,
+            StepKind::NoEffect(index) => event.script_index() == Some(index) && effects().count() == 0,
             StepKind::Undetected(mons) => {
                 !mons.is_empty()
                     && mons.iter().all(|mon| world.monitor(mon).state.in_quorum())
@@ -209,7 +209,7 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                 // The invariant does not apply once a store has been wiped.
                 let has_wipe = player.scenario().script.iter().any(|it| matches!(it.action, Action::Wipe(..)));
                 let is_violation =
-                    |it: &Event| it.kind == EventKind::Violation && it.index == Property::Committed as u32;
+                    |it: &Event| it.violated_property() == Some(Property::Committed) && !it.is_due_to_duplicate();
                 monitor.store.paxos.last_committed == version && (has_wipe || effects().any(is_violation))
             }
             StepKind::Decided(Decision::IgnoreOutsider) => {

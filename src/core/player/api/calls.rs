@@ -267,7 +267,7 @@ mod tests {
     use crate::player::api::json_lines::line;
     use crate::scenario::gallery;
     use crate::scenario::syntax::json;
-    use crate::sim::{EventId, EventKind, Property};
+    use crate::sim::{EventId, EventKind, Payload, Property};
 
     fn invoke(player: &mut Player, name: &str, argument: &str) -> Result<String, String> {
         let call = Call::read(name, &json::parse(argument).expect("JSON"), player.scenario());
@@ -386,7 +386,8 @@ mod tests {
         // No scenario causes a violation, so insert one into the trace.
         let last_event = *player.events().last().expect("at least one event");
         let id = EventId(last_event.id.0.saturating_add(1));
-        player.trace.record(Event { id, kind: EventKind::Violation, index: 0, ..last_event });
+        let payload = Payload::Violation { property: Property::EpochMonotone, is_due_to_duplicate: false };
+        player.trace.record(Event { id, kind: EventKind::Violation, payload, ..last_event });
         let notifications = player.notifications((last_event.id.get(), id.get()));
         assert_eq!(
             notifications.iter().map(Notification::name).collect::<Vec<_>>(),

@@ -51,7 +51,7 @@ impl Player {
             EventKind::Victory => Some(Notification::Victory {
                 at_ms: view.at_ms,
                 epoch: view.epoch,
-                leader: u8::try_from(event.index).ok(),
+                leader: event.winner_rank().map(|rank| rank.0),
                 leader_mon: view.mon,
                 quorum: view.quorum.clone(),
             }),

@@ -262,7 +262,7 @@ impl Player {
     /// Describes the violation that event `id` records.
     pub(in crate::player) fn violation_view(&self, id: EventId, property: Property) -> ViolationView {
         let event = self.event(id);
-        let related_event_ids = event.map_or([None, None], |event| [event.missing, event.cause]);
+        let related_event_ids = event.map_or([None, None], |event| [event.related, event.cause]);
         let is_due_to_duplicate = event.is_some_and(Event::is_due_to_duplicate);
         ViolationView {
             property: property.id(),
@@ -386,7 +386,7 @@ impl Player {
             branch: event.branch().map(Branch::id),
             path: event.branches().map(Branch::id).collect(),
             cause: event.cause.map(EventId::get),
-            missing: event.missing.map(EventId::get),
+            missing: event.related.map(EventId::get),
         }
     }
 }

@@ -39,8 +39,10 @@ impl Episodes {
 
         for mark in marks_between(player, self.scanned_event, u32::MAX) {
             let next_action = self.entries.last().map_or(0, |entry| entry.actions.end);
-            if mark.kind == EventKind::User && mark.index as usize >= next_action {
-                self.add_action(mark, player);
+            if let Some(index) = mark.script_index()
+                && index as usize >= next_action
+            {
+                self.add_action(mark, index as usize, player);
             }
         }
         self.scanned_event = player.trace.last_id;
@@ -70,8 +72,7 @@ impl Episodes {
         self.repair = None;
     }
 
-    fn add_action(&mut self, action: &Event, player: &Player) {
-        let index = action.index as usize;
+    fn add_action(&mut self, action: &Event, index: usize, player: &Player) {
         let is_periodic = is_folded(&self.script, index);
         let shares_episode = self.entries.last().is_some_and(|last| {
             let is_same_kind = !last.actions.is_empty() && last.is_periodic == is_periodic;

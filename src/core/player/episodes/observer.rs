@@ -132,8 +132,11 @@ impl Observer {
             return;
         }
 
-        let kind = if is_redundant && events.len() == 1 {
-            StepKind::NoEffect(action.index)
+        let kind = if is_redundant
+            && events.len() == 1
+            && let Some(index) = action.script_index()
+        {
+            StepKind::NoEffect(index)
         } else {
             StepKind::Undetected(world.by_addr().filter(|mon| world.monitor(*mon).state.in_quorum()).collect())
         };

@@ -5,7 +5,7 @@
 
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{ClockOffset, LeaseState, MonId, Options, Span, State, Time};
-use crate::sim::{Event, EventId, EventKind, Task, Trace, World};
+use crate::sim::{Event, EventId, EventKind, Payload, Task, Trace, World};
 
 // A time check stores one bit per monitor in `Event::index`, so all monitors must fit in a `u32`.
 const _: () = assert!(MONITORS_MAX <= u32::BITS as usize);
@@ -169,7 +169,8 @@ impl World {
         self.schedule_timecheck(mon, self.now + delay, rounds_with_skew);
 
         let skewed_mask = self.clock_skews.iter().fold(0, |bits, skew| bits | 1 << skew.mon.0);
-        let draft_event = Event { cause, index: skewed_mask, ..self.draft_event(EventKind::Timecheck, Some(mon)) };
+        let payload = Payload::SkewMask(skewed_mask);
+        let draft_event = Event { cause, payload, ..self.draft_event(EventKind::Timecheck, Some(mon)) };
         self.record(draft_event, trace)
     }
 

@@ -8,7 +8,7 @@ use crate::mon::message::{Body, Message};
 use crate::mon::{Addr, Kind, MonId, State, Timer};
 use crate::sim::network::{Flight, SessionEnd};
 use crate::sim::timeout_cause::{LostMessage, MessageClass};
-use crate::sim::{Event, EventId, EventKind, Loss, Session, Task, Trace, World};
+use crate::sim::{Event, EventId, EventKind, Loss, Payload, Session, Task, Trace, World};
 
 impl World {
     pub(super) fn apply_effect(&mut self, mon: MonId, effect: Effect, cause: EventId, trace: &mut Trace) {
@@ -34,12 +34,12 @@ impl World {
             Effect::DropSessions => self.drop_sessions(mon, SessionEnd::Dropped, Loss::SessionDropped, cause, trace),
             Effect::Victory { epoch, quorum } => {
                 self.victory_count += 1;
-                let index = self.process(mon).source_rank.map_or(0, |rank| rank.0.into());
+                let payload = Payload::WinnerRank(self.process(mon).source_rank.unwrap_or_default());
                 let draft_event = Event {
                     cause: Some(cause),
                     epoch,
                     quorum,
-                    index,
+                    payload,
                     ..self.draft_event(EventKind::Victory, Some(mon))
                 };
                 let victory_event = self.record(draft_event, trace);
@@ -122,7 +122,7 @@ impl World {
             kind: EventKind::Drop,
             at: self.now,
             cause: Some(send_id),
-            missing: cause,
+            related: cause,
             loss: Some(loss_reason),
             ..*send_event
         };

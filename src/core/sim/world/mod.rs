@@ -24,7 +24,7 @@ use crate::mon::message::Body;
 use crate::mon::monmap::Site;
 use crate::mon::paxos::Phase;
 use crate::mon::{Branch, Input, Kind, MonId, Monitor, Rank, Span, State, Time, Timer};
-use crate::sim::{Event, EventId, EventKind, Property, Queue, Starts, Task, Trace};
+use crate::sim::{Event, EventId, EventKind, Payload, Property, Queue, Starts, Task, Trace};
 use availability::{OutageStats, StartupStats};
 use clocks::PendingTimecheck;
 use record::compact_path;
@@ -287,7 +287,7 @@ impl World {
         let draft_event = Event {
             cause: Some(flight.sent_by),
             // Record any `quorum exit` command as the reason why the monitor will discard this election message.
-            missing: if is_election_message { self.process(flight.to).exited_by } else { None },
+            related: if is_election_message { self.process(flight.to).exited_by } else { None },
             ..self.draft_message_event(&message.body, EventKind::Deliver, flight.to, message.from)
         };
 
@@ -312,7 +312,7 @@ impl World {
         let armed_timer = self.processes[mon.index()].timers[timer as usize].take();
         let draft_event = Event {
             cause: armed_timer.map(|armed_timer| armed_timer.armed_by),
-            missing: armed_timer.and_then(|armed_timer| timeout_cause::find_cause(self, mon, timer, armed_timer)),
+            related: armed_timer.and_then(|armed_timer| timeout_cause::find_cause(self, mon, timer, armed_timer)),
             timer: Some(timer),
             ..self.draft_event(EventKind::Timer, Some(mon))
         };
@@ -393,13 +393,13 @@ impl World {
 
 /// Adds to the event of an input what is known only once `monitor` has handled it.
 fn complete_input_event(draft_event: Event, monitor: &Monitor, outcome: &Outcome) -> Event {
-    let last_vote_tally = outcome.path.steps().iter().rev().find_map(Event::pack_vote_tally);
+    let last_vote_tally = outcome.path.steps().iter().rev().find_map(Payload::vote_tally);
     Event {
         state: monitor.state,
         epoch: monitor.elector.epoch(),
         active: monitor.paxos.phase == Phase::Active,
         path: compact_path(outcome.path.choices()),
-        index: last_vote_tally.unwrap_or(draft_event.index),
+        payload: last_vote_tally.unwrap_or(draft_event.payload),
         ..draft_event
     }
 }

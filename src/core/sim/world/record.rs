@@ -6,7 +6,7 @@ use crate::mon::message::Body;
 use crate::mon::{Branch, Kind, MonId, RankSet, State, Time};
 use crate::sim::invariants::Violation;
 use crate::sim::trace::PATH_MAX;
-use crate::sim::{Event, EventId, EventKind, Property, Trace, World};
+use crate::sim::{Event, EventId, EventKind, Payload, Property, Trace, World};
 
 /// The maximum number of violations to keep. Further ones are usually repeats.
 const MAX_VIOLATIONS: usize = 1_000;
@@ -47,10 +47,11 @@ impl World {
             return;
         }
 
+        let is_due_to_duplicate = self.checker.is_due_to_duplicate(property, cause);
         let draft_event = Event {
             cause: Some(cause),
-            missing: violation.conflicts_with,
-            index: Event::pack_violation(property, self.checker.is_due_to_duplicate(property, cause)),
+            related: violation.conflicts_with,
+            payload: Payload::Violation { property, is_due_to_duplicate },
             ..self.draft_event(EventKind::Violation, Some(mon))
         };
         let event = self.record(draft_event, trace);
@@ -62,13 +63,13 @@ impl World {
     pub(super) fn record_epoch_and_state_changes(&mut self, cause: EventId, event: &Event, trace: &mut Trace) {
         let build_change_event = |kind| Event {
             cause: Some(cause),
-            missing: None,
+            related: None,
             peer: None,
             message: None,
             message_epoch: 0,
             timer: None,
             path: [None; PATH_MAX],
-            index: 0,
+            payload: Payload::None,
             kind,
             ..*event
         };
@@ -90,7 +91,7 @@ impl World {
         Event {
             id: EventId(NonZeroU32::MIN),
             cause: None,
-            missing: None,
+            related: None,
             at: self.now,
             kind,
             mon,
@@ -106,7 +107,7 @@ impl World {
             active: false,
             quorum: RankSet::EMPTY,
             path: [None; PATH_MAX],
-            index: 0,
+            payload: Payload::None,
         }
     }
 

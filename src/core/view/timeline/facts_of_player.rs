@@ -236,7 +236,7 @@ fn victory_label(player: &Player, event: &Event, lang: Lang) -> String {
 }
 
 fn action_label(player: &Player, event: &Event, lang: Lang) -> String {
-    let Some(entry) = player.script().get(event.index as usize) else {
+    let Some(entry) = player.action(event) else {
         return String::new();
     };
     let actor = lang.text(match entry.by {

@@ -161,7 +161,7 @@ fn can_merge_effects(a: &Event, b: &Event) -> bool {
 /// Returns the fault behind a timeout or a lost message, or the event that a violation conflicts with. It takes
 /// precedence over the event's ordinary cause.
 fn blocking_event(event: &Event) -> Option<EventId> {
-    if event.kind == EventKind::User { None } else { event.missing }
+    if event.kind == EventKind::User { None } else { event.related }
 }
 
 /// Returns an event's immediate cause, and whether that cause led to a timeout by preventing an expected message.

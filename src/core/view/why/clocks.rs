@@ -35,7 +35,7 @@ fn explain_timecheck(names: Names<'_>, event: &Event) -> LocalizedText {
 }
 
 fn explain_clock_jump(names: Names<'_>, event: &Event) -> Option<LocalizedText> {
-    let cause = names.player.known_event(event.missing?)?;
+    let cause = names.player.known_event(event.related?)?;
     let Action::Clock { mon, .. } = names.player.action(cause)?.action else { return None };
     let phrase = if event.mon == Some(mon) { Phrase::WhyJumpForward } else { Phrase::WhyJumpBack };
     Some(phrase.with("mon", names.mon(mon)))

@@ -94,7 +94,7 @@ fn the_accept_timeout_detects_a_peon_that_dies_during_a_write() {
     let player = play(document, 60);
     let timeout =
         events(&player, |event| event.branch() == Some(Branch::AcceptTimeout)).next().expect("an accept timeout");
-    let missing = timeout.missing.and_then(|id| player.event(id));
+    let missing = timeout.related.and_then(|id| player.event(id));
     assert!(missing.is_some_and(|event| matches!(event.kind, EventKind::Drop | EventKind::User)), "{missing:?}");
     assert!(took(&player, A, Branch::Collect3), "recovery should start with the leader's uncommitted value");
 }

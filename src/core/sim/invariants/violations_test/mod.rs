@@ -216,6 +216,6 @@ fn a_violation_event_links_the_conflicting_events() {
     };
     let event = trace.get(event).expect("the event is in the trace");
     assert_eq!((event.kind, event.mon, event.cause), (EventKind::Violation, Some(MON_C), Some(input_event)));
-    let conflicting_event = event.missing.and_then(|id| trace.get(id)).expect("a conflicting event");
+    let conflicting_event = event.related.and_then(|id| trace.get(id)).expect("a conflicting event");
     assert_eq!((conflicting_event.mon, conflicting_event.message), (Some(MON_C), Some(Kind::Victory)));
 }
