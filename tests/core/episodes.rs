@@ -21,7 +21,9 @@ use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::scenario::gallery;
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::row::ChipKind;
+use monscope_core::view::episodes::captions::caption;
+use monscope_core::view::episodes::row::{ChipKind, episode_chips};
+use monscope_core::view::episodes::{EpisodeText, repair_label};
 use monscope_core::view::phase_bar::{PhaseBar, SegmentKind};
 use monscope_test_support::dice::Dice;
 
@@ -42,7 +44,7 @@ pub(crate) fn analyze_episodes(player: &Player) -> Episodes {
 fn transcript(player: &Player, episodes: &mut Episodes, lang: Lang) -> String {
     episodes.complete(player, usize::MAX);
     let mut out = String::new();
-    for text in episodes.started(player).skip(1).map(|episode| episode.text(player, lang)) {
+    for text in episodes.started(player).skip(1).map(|episode| EpisodeText::new(&episode, player, lang)) {
         out += &format!("{}\n", text.title);
         text.steps.iter().for_each(|step| out += &format!("  - {}\n", step.text.text()));
         text.conclusion.iter().for_each(|conclusion| out += &format!("  = {}\n", conclusion.text()));
@@ -112,7 +114,7 @@ fn explanations_match_the_transcript() {
         let mut episodes = Episodes::default();
         out += &format!("# {script}\n{}", transcript(&player, &mut episodes, lang));
         while !episodes.search_repair_slice(&player) {}
-        episodes.repair_label(&player, lang).iter().for_each(|label| out += &format!("  > {label}\n"));
+        repair_label(&episodes, &player, lang).iter().for_each(|label| out += &format!("  > {label}\n"));
     }
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/episodes/transcript.txt");
     if std::env::var_os("UPDATE").is_some() {
@@ -163,7 +165,7 @@ fn playback_has_a_caption_per_phase_and_then_runs_in_real_time() {
         let (mut phases, mut clock, mut captions) = (Phases::analyzed(&player), PhaseClock::default(), Vec::new());
         let first_phase = phases.current_index(&player);
         while !phases.episodes.is_settled(&player) {
-            captions.push(phases.caption(&player, Lang::En).text());
+            captions.push(caption(&phases, &player, Lang::En).text());
             clock.play(16_000, 1_000, (&mut player, &mut phases), None);
         }
         captions.dedup();
@@ -181,7 +183,7 @@ fn the_caption_describes_a_sync() {
     for _ in 0..50 {
         player.step();
         if player.world().monitor(MonId(2)).state == State::Synchronizing {
-            captions.push(Phases::analyzed(&player).caption(&player, Lang::En).text());
+            captions.push(caption(&Phases::analyzed(&player), &player, Lang::En).text());
         }
     }
     assert!(!captions.is_empty() && captions.iter().all(|it| it.contains("synchronizing")), "{captions:?}");
@@ -220,7 +222,7 @@ fn text_is_stable_during_recurring_faults_and_names_persistent_faults() {
         let shown = oracle::screen_text(&player, &mut phases);
         let episode = phases.episodes.current(&player).expect("an episode");
         assert_eq!(episode.outcome(), outcome, "{fault}");
-        for text in [&shown, &episode.text(&player, Lang::En).latest(Lang::En)] {
+        for text in [&shown, &EpisodeText::new(&episode, &player, Lang::En).latest(Lang::En)] {
             assert!(text.contains(&format!("{persistent} The scenario keeps repeating")), "{text}");
         }
         for _ in 0..60 {
@@ -289,7 +291,8 @@ fn an_open_question_hides_the_conclusion_and_the_schedule() {
     let mut player = play_until(script, 10);
     let visible = |player: &Player| {
         let phases = Phases::analyzed(player);
-        let is_scheduled = phases.episodes.row(player, false, Lang::En).iter().any(|it| it.kind == ChipKind::Scheduled);
+        let is_scheduled =
+            episode_chips(&phases.episodes, player, false, Lang::En).iter().any(|it| it.kind == ChipKind::Scheduled);
         let has_outcome =
             PhaseBar::new(player, &phases).segments.iter().any(|it| matches!(it.kind, SegmentKind::Rest(_)));
         (phases.episodes.current(player).expect("an episode").outcome(), is_scheduled, has_outcome)
@@ -304,7 +307,7 @@ fn the_row_folds_repetitions_and_marks_notes() {
     let player =
         play_until("monitors 3; every 20s from 10s to 9000s restart c; note 5s \"Watch.\"; at 9500s kill a", 500);
     let labels: Vec<_> =
-        analyze_episodes(&player).row(&player, true, Lang::En).into_iter().map(|it| it.label).collect();
+        episode_chips(&analyze_episodes(&player), &player, true, Lang::En).into_iter().map(|it| it.label).collect();
     assert_eq!(
         labels,
         [

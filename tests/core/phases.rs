@@ -12,6 +12,7 @@ use monscope_core::player::phases::{PhaseKind, Phases};
 use monscope_core::scenario::gallery;
 use monscope_core::sim::{Action, EventKind, How};
 use monscope_core::text::Lang;
+use monscope_core::view::episodes::captions;
 use monscope_core::view::phase_bar::{PhaseBar, SegmentKind};
 
 const FRAME_US: u64 = 16_000;
@@ -77,7 +78,10 @@ fn the_phases_can_follow_the_minority() {
     phases.follow_side_of(Some(MonId(1)));
     assert!(phases.update(&player));
     assert_eq!(phases.focus(&player).side, [MonId(0), MonId(1)]);
-    assert_eq!(phases.caption(&player, Lang::En).text(), "A quorum needs 3 monitors, but this side has only 2.");
+    assert_eq!(
+        captions::caption(&phases, &player, Lang::En).text(),
+        "A quorum needs 3 monitors, but this side has only 2."
+    );
 
     // The next partition starts with its largest side again.
     let (minority, majority) = (vec![MonId(1)], [0, 2, 3, 4].map(MonId).to_vec());

@@ -13,16 +13,17 @@ use monscope_core::scenario::{self, Change, Scenario};
 use monscope_core::sim::{Action, EventKind, Property};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::code::{DecisionCode, Listings};
-use monscope_core::view::comparison::{self, ComparisonSummary};
+use monscope_core::view::comparison::ComparisonSummary;
 use monscope_core::view::draw::{Form, Shape};
-use monscope_core::view::image::{self, ImageOptions, Window};
+use monscope_core::view::episodes::{EpisodeText, captions};
+use monscope_core::view::image::{ImageOptions, Window};
 use monscope_core::view::practice::Practice;
 use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions};
 use monscope_core::view::stage::headline::stage_verdict;
 use monscope_core::view::stage::label::{Detail, LabelContext, label};
 use monscope_core::view::stage::scene::Scene;
 use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::why;
+use monscope_core::view::{comparison, image, why};
 use monscope_test_support::cases::scaled;
 
 use crate::episodes::analyze_episodes;
@@ -59,7 +60,7 @@ fn sweep(text: &str, rule: &str) -> [Tally; 2] {
 
 /// Returns all steps and the conclusion of the last episode.
 fn explanation(player: &Player) -> (String, String) {
-    let text = analyze_episodes(player).current(player).expect("an episode").text(player, Lang::En);
+    let text = EpisodeText::new(&analyze_episodes(player).current(player).expect("anepisode"), player, Lang::En);
     (text.steps.iter().map(|step| step.text.text() + "\n").collect(), text.conclusion.expect("a conclusion").text())
 }
 
@@ -102,7 +103,7 @@ fn without_a_majority_two_leaders_commit_conflicting_updates() {
     let verdict = stage_verdict(&Scene::with_focus(&changed), changed.now(), Lang::En);
     assert_eq!(verdict.headline.text(), "Two working leaders");
     assert_eq!(verdict.line.text(), "Quorums a | b c. Conflicting commits: version 2 has two values.");
-    let caption = Phases::analyzed(&changed).caption(&changed, Lang::En).text();
+    let caption = captions::caption(&Phases::analyzed(&changed), &changed, Lang::En).text();
     assert_eq!(caption, "Conflicting commits: version 2 has two values.");
     let (steps, conclusion) = explanation(&changed);
     assert!(steps.contains("as version 2, but another quorum had already committed a different one"), "{steps}");
@@ -348,7 +349,7 @@ fn no_combination_of_rules_and_faults_panics() {
             player.advance_to(player.now() + Span::from_secs(20));
             image::picture(&player, &image_options());
         }
-        Phases::analyzed(&player).caption(&player, Lang::Zh);
+        captions::caption(&Phases::analyzed(&player), &player, Lang::Zh);
         let mut paths = BTreeSet::new();
         for event in player.events().iter().filter(|it| it.kind.is_handled() && paths.insert(it.path)) {
             assert!(why::explain(&player, event.id, Lang::Zh).is_some(), "seed {seed}");

@@ -4,10 +4,10 @@ use std::fs;
 
 use monscope_core::mon::{State, Time};
 use monscope_core::text::Lang;
-use monscope_core::view::EvidenceLevel;
 use monscope_core::view::recording::Recording;
 use monscope_core::view::stage::display::StagePicture;
 use monscope_core::view::stage::layout::{Layout, StageViewport};
+use monscope_core::view::stage::provenance::EvidenceLevel;
 use monscope_diagnosis::findings::{Confidence, QuorumState, Severity};
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::Outcome;

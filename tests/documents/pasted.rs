@@ -4,7 +4,7 @@ use monscope_core::mon::{Edition, MonId, Time};
 use monscope_core::scenario::{Origin, RankOrder, ReportedLeader, Scenario};
 use monscope_core::sim::{MonSpec, Starts};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::EvidenceLevel;
+use monscope_core::view::stage::provenance::EvidenceLevel;
 use monscope_diagnosis::evidence::document_evidence;
 use monscope_diagnosis::evidence::observation::Evidence;
 use monscope_diagnosis::files::open_document;

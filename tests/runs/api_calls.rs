@@ -2,12 +2,12 @@
 //! scenario replays the run.
 
 use monscope_core::input::{read, read_object};
-use monscope_core::mon::Time;
+use monscope_core::mon::{MonId, Time};
 use monscope_core::player::api::calls::{Call, Problem};
 use monscope_core::player::api::json_lines::line;
 use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario::syntax::json::parse;
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, LocalizedText};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -117,4 +117,15 @@ fn errors_in_an_object_have_a_path_but_no_line() {
         r#""path":"script[0].do","line":null,"column":null}"#
     );
     assert_eq!(line(&Problem::new(&error, Lang::En)).trim_end(), expected);
+}
+
+/// The simulator has no phrases, so it words these errors itself.
+#[test]
+fn a_refused_action_prints_the_english_text_of_its_phrase() {
+    use monscope_core::BadAction::*;
+
+    let mon = MonId(9);
+    for error in [Unknown(mon), SelfLink(mon), Twice(mon), Range, Lossless, Number] {
+        assert_eq!(error.to_string(), LocalizedText::from(error).text(Lang::En));
+    }
 }

@@ -8,6 +8,7 @@ use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::settings::{Group, Kind, Setting, Settings};
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
+use monscope_core::view::wording::settings::{setting_description, setting_label};
 
 fn built_in(slug: &str) -> Scenario {
     input::read(find(slug).expect("a built-in scenario").text).expect("a scenario")
@@ -91,7 +92,7 @@ fn every_setting_is_listed_once_with_a_one_line_description() {
     for setting in Setting::all() {
         let index = shown.iter().position(|candidate| *candidate == setting);
         shown.remove(index.unwrap_or_else(|| panic!("{setting:?} is not shown")));
-        let (name, description) = (Lang::En.setting(setting), Lang::En.setting_description(setting));
+        let (name, description) = (setting_label(setting, Lang::En), setting_description(setting, Lang::En));
         assert!(!name.is_empty(), "{setting:?}");
         assert!(description.len() > 10 && description.ends_with('.'), "{name}: {description}");
         // The description must fit on one line of the panel, beside the default if there is one.

@@ -15,7 +15,7 @@ use crate::scenario::format::keywords;
 use crate::scenario::lesson::Translations;
 use crate::scenario::{
     Answer, By, Concept, Condition, Every, Expect, Hide, Loop, Note, Origin, Overlay, Question, RankOrder,
-    ReportedLeader, Scenario, Scripted, Then, When, limits,
+    ReportedLeader, Scenario, Scripted, Then, When, action_name, limits,
 };
 use crate::sim::{
     Action, HealLink, How, MessageOp, MessageRef, MonSpec, Network, Session, Share, Starts, default_addr, default_name,
@@ -481,7 +481,7 @@ fn downgrade_to_luminous(scenario: &mut Scenario) {
     for mon in &mut scenario.monitors {
         mon.release = None;
     }
-    let is_supported = |action: &Action| !keywords::MODERN_ACTIONS.contains(&action.name());
+    let is_supported = |action: &Action| !keywords::MODERN_ACTIONS.contains(&action_name(action));
     scenario.script.retain(|scripted| is_supported(&scripted.action));
     scenario
         .every

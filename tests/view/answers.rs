@@ -8,7 +8,7 @@ use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::{By, Scenario};
 use monscope_core::sim::{Action, EventKind};
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::EpisodeText;
+use monscope_core::view::episodes::{EpisodeText, captions};
 use monscope_core::view::why::effects;
 
 fn scenario(slug: &str) -> Scenario {
@@ -24,7 +24,7 @@ fn player_at(slug: &str, ms: u64) -> Player {
 pub(super) fn current_episode(player: &Player) -> EpisodeText {
     let mut episodes = Episodes::default();
     episodes.complete(player, 0);
-    episodes.current(player).expect("an episode").text(player, Lang::En)
+    EpisodeText::new(&episodes.current(player).expect("anepisode"), player, Lang::En)
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn an_episode_ends_with_its_latest_step_or_its_conclusion() {
 #[test]
 fn the_caption_says_when_the_monitors_have_not_started() {
     let player = Player::new(Scenario::of(5));
-    let caption = Phases::new(&player).caption(&player, Lang::En);
+    let caption = captions::caption(&Phases::new(&player), &player, Lang::En);
     assert_eq!(caption.text(), "The monitors have not started yet.");
 }
 

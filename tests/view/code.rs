@@ -10,6 +10,7 @@ use monscope_core::scenario::{self, gallery};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::Lang;
 use monscope_core::view::code::{CodeFunction, CodeLine, DecisionCode, Listings};
+use monscope_core::view::wording::branch_texts;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 use monscope_test_support::transcript;
@@ -284,8 +285,8 @@ fn leader_init_shows_the_collect_that_it_sends() {
             line.condition.clone() + &line.action
         };
         assert_eq!(sender(win_election), "paxos.leader_init()");
-        assert_eq!(sender(leader_init), Lang::En.branch(Branch::LeaderInit3).effect);
-        assert_eq!(sender(collect), Lang::En.branch(Branch::Collect6).effect);
+        assert_eq!(sender(leader_init), branch_texts(Branch::LeaderInit3, Lang::En).effect);
+        assert_eq!(sender(collect), branch_texts(Branch::Collect6, Lang::En).effect);
     }
     let alone = play("monitors 1", 1);
     let decision = explain(&alone, last_event(&alone, 0, Branch::Boot10));

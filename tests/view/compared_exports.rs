@@ -11,8 +11,7 @@ use monscope_core::view::animation::slides::SlideDeck;
 use monscope_core::view::animation::{AnimationOptions, record_animation};
 use monscope_core::view::comparison::labels;
 use monscope_core::view::draw::animation::AnimatedElement;
-use monscope_core::view::draw::{Form, Shape};
-use monscope_core::view::image::Picture;
+use monscope_core::view::draw::{Form, Picture, Shape};
 
 use super::animation::options;
 

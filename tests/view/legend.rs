@@ -4,6 +4,7 @@ use monscope_core::mon::Kind;
 use monscope_core::text::Lang;
 use monscope_core::view::draw::glyph;
 use monscope_core::view::stage::symbols::LegendSection;
+use monscope_core::view::wording::kind_name;
 
 fn entries(lang: Lang) -> Vec<(String, String)> {
     LegendSection::all(lang).into_iter().flat_map(|section| section.entries).collect()
@@ -32,7 +33,8 @@ fn labels_match_the_icons_of_the_cluster_view() {
         ("link that drops", glyph::FILTER),
     ];
     let entries = entries(Lang::En);
-    for (name, path) in icons.into_iter().chain(Kind::ALL.map(|kind| (Lang::En.kind(kind), glyph::of(kind).path))) {
+    for (name, path) in icons.into_iter().chain(Kind::ALL.map(|kind| (kind_name(kind, Lang::En), glyph::of(kind).path)))
+    {
         assert!(entries.iter().any(|(svg, label)| label.starts_with(name) && svg.contains(path)), "{name}");
     }
 }

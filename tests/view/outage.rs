@@ -1,7 +1,5 @@
 //! Outages, during which map updates are blocked: how they are measured, and their use in expectations and stops.
 
-use monscope_test_support::cluster;
-
 use cluster::scenario;
 use monscope_core::experiment::{Outcome, Sweep, SweepSpec, shorter_lease};
 use monscope_core::input::read;
@@ -11,7 +9,9 @@ use monscope_core::player::{Clock, ExpectationStatus, Player};
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::sim::{Action, How};
 use monscope_core::text::Lang;
+use monscope_core::view::episodes::EpisodeText;
 use monscope_test_support::cases::scaled;
+use monscope_test_support::cluster;
 
 const A: MonId = MonId(0);
 const B: MonId = MonId(1);
@@ -181,6 +181,7 @@ fn a_conclusion_states_the_outage_that_a_sweep_measures() {
 fn conclusions(player: &Player) -> String {
     let mut episodes = Episodes::default();
     episodes.complete(player, usize::MAX);
-    let conclusions = episodes.started(player).filter_map(|episode| episode.text(player, Lang::En).conclusion);
+    let conclusions =
+        episodes.started(player).filter_map(|episode| EpisodeText::new(&episode, player, Lang::En).conclusion);
     conclusions.map(|conclusion| conclusion.text()).collect::<Vec<_>>().join("\n")
 }

@@ -8,7 +8,7 @@ use monscope_core::input::read;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::GALLERY;
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, Role};
 use monscope_core::view::animation::slides::SlideDeck;
 use monscope_core::view::animation::{AnimationOptions, busiest, record_animation};
 use monscope_core::view::draw::animation::{AnimatedElement, Track};
@@ -16,7 +16,6 @@ use monscope_core::view::draw::{Anchor, Form, Point, Shape};
 use monscope_core::view::image::{self, ImageOptions, Window};
 use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions};
 use monscope_core::view::stage::scene::Scene;
-use monscope_core::view::wording::Role;
 use monscope_site::localize_lesson;
 
 use super::animation::options;

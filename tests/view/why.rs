@@ -9,6 +9,7 @@ use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::why::{self, Answer, Reached, Row, Why};
+use monscope_core::view::wording::branch_texts;
 
 fn play_built_in(name: &str, seed: Option<u64>, until_ms: u64) -> Player {
     let mut scenario = read_built_in(name);
@@ -235,7 +236,7 @@ fn check_values(why: &Why, event: &Event, name: &str) {
         let Some(branch) = row.branch.filter(|_| row.mark != Reached::Never) else {
             continue;
         };
-        let entry = Lang::En.branch(branch);
+        let entry = branch_texts(branch, Lang::En);
         match (entry.test, entry.effect) {
             ("", "") => {}
             ("", effect) => assert_matches(effect, &text),
@@ -256,7 +257,7 @@ fn check_values(why: &Why, event: &Event, name: &str) {
     } else if event.kind == EventKind::Boot && choices.is_empty() {
         vec![Lang::En.template(Phrase::CodeStarted)]
     } else {
-        choices.iter().map(|it| Lang::En.branch(*it).story).collect()
+        choices.iter().map(|it| branch_texts(*it, Lang::En).story).collect()
     };
     // A sentence about clocks may follow those of the branches.
     let (template, story) = (stories.join(" "), why.description.text());
@@ -359,7 +360,7 @@ fn placeholder_names(template: &str) -> impl Iterator<Item = &str> {
 #[test]
 fn every_choice_has_its_texts_and_uses_only_available_placeholders() {
     for branch in BRANCHES.iter().filter(|branch| branch.level() == Level::Choice) {
-        let entry = Lang::En.branch(*branch);
+        let entry = branch_texts(*branch, Lang::En);
         let id = branch.id();
         assert!(!entry.sentence.is_empty(), "{id} needs a line in en/branches.txt");
         assert!(!(entry.test.is_empty() && entry.effect.is_empty()), "{id} needs a test or an effect");

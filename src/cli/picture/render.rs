@@ -5,13 +5,14 @@ use monscope_core::player::Player;
 use monscope_core::player::lead_in::LeadIn;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Lang;
+use monscope_core::view::animation::AnimationOptions;
 use monscope_core::view::animation::slides::SlideDeck;
-use monscope_core::view::animation::{self, AnimationOptions};
+use monscope_core::view::draw::Picture;
 use monscope_core::view::draw::animation::ColorSource;
-use monscope_core::view::image::{self, ImageOptions, Picture, Window};
+use monscope_core::view::image::{ImageOptions, Window};
 use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions};
 use monscope_core::view::stage::scene::Scene;
-use monscope_core::view::{caption, draw, timeline};
+use monscope_core::view::{animation, caption, draw, image, timeline};
 
 use super::args::{Args, PictureKind, Theme};
 use super::theme;

@@ -12,6 +12,7 @@ use monscope_core::scenario::Origin;
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::comparison::ComparisonSummary;
+use monscope_core::view::episodes::{EpisodeText, repair_label};
 use monscope_core::view::inspect::names::Names;
 use monscope_core::view::release_caveat::release_caveat;
 use monscope_core::view::stage::headline::stage_verdict;
@@ -74,7 +75,7 @@ impl Observations {
 fn episode_rows(player: &Player, episodes: &Episodes, lang: Lang) -> Vec<Row> {
     let mut rows = Vec::new();
     for episode in episodes.started(player) {
-        let text = episode.text(player, lang);
+        let text = EpisodeText::new(&episode, player, lang);
         rows.push(Row { at: text.start, style: BOLD, text: text.title });
         for step in &text.steps {
             rows.push(Row { at: step.at, style: PLAIN, text: format!("  {}", step.text.text()) });
@@ -188,7 +189,7 @@ fn write_end_state(report: &mut Report, player: &Player, phases: &mut Phases, la
 
     // Run the search for a repair to its end.
     while !phases.episodes.search_repair_slice(player) {}
-    if let Some(repair) = phases.episodes.repair_label(player, lang) {
+    if let Some(repair) = repair_label(&phases.episodes, player, lang) {
         report.line(PLAIN, format!("{} {repair}", lang.text(Phrase::EpisodeRepair)));
     }
 

@@ -9,10 +9,9 @@ use crate::scenario::links::page_options::parse_monitor;
 use crate::scenario::syntax::{DocError, Position};
 use crate::scenario::{By, Scenario};
 use crate::sim::{Event, EventId};
-use crate::text::{Lang, LocalizedText, Phrase};
+use crate::text::{Lang, Line, LocalizedText, Phrase};
 use crate::view::code::{CodeFunction, DecisionCode, Listings, function_name};
 use crate::view::note;
-use crate::view::wording::Line;
 
 /// Limits the search for a function, because each decision has to be simulated again.
 const MAX_SEARCHED_DECISIONS: usize = 512;

@@ -9,9 +9,9 @@ use crate::player::phases::time_lapse::TimeLapse;
 use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::{By, ConceptSet};
 use crate::sim::{Event, EventKind};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase};
+use crate::view::episodes::captions;
 use crate::view::note;
-use crate::view::wording::Line;
 
 /// Maximum number of phases that get their own segment. The rest of a longer clip is one segment.
 const MAX_SEGMENTS: usize = 96;
@@ -270,7 +270,7 @@ impl Clip {
             return explanation.unwrap_or_else(|| call.summary(player, lang));
         }
 
-        let mut caption = phases.caption_without(hidden, player, lang);
+        let mut caption = captions::caption_without(phases, hidden, player, lang);
         // A figure has no Why panel, which would explain that the reader's command has had no effect.
         let conclusion = phases.episodes.current(player).and_then(|episode| episode.conclusion);
         if conclusion.is_some_and(|conclusion| conclusion.has_uncommitted_request) {
@@ -281,7 +281,7 @@ impl Clip {
 
     /// Like [`Self::caption`], for the periods that a [`TimeLapse`] hurries through.
     pub fn hurried_caption(&self, player: &Player, phases: &Phases, lang: Lang) -> Line {
-        match phases.held_caption(player, lang) {
+        match captions::held_caption(phases, player, lang) {
             Some(held_caption) if self.note(player, lang).is_none() => held_caption,
             _ => self.caption(player, phases, lang),
         }

@@ -3,7 +3,7 @@
 use super::idle_attempt::{IdleAttempt, IdleOutcome};
 use crate::mon::{Span, Time};
 use crate::player::Player;
-use crate::scenario::{By, Question, Scripted};
+use crate::scenario::{By, Question, Scripted, action_name, action_phrases};
 use crate::sim::Action;
 use crate::text::{LocalizedText, Phrase};
 
@@ -177,7 +177,7 @@ impl TaskAttempt {
         let played_entries = user_actions(player).filter(|scripted| scripted.at <= player.now());
         let user_actions: Vec<&Action> = played_entries.map(|scripted| &scripted.action).collect();
 
-        if let Some(action) = user_actions.iter().find(|action| !rules.allows(action.name())) {
+        if let Some(action) = user_actions.iter().find(|action| !rules.allows(action_name(action))) {
             return Some(Phrase::TaskForbidden.with("action", action_label(action)));
         }
 
@@ -208,7 +208,7 @@ impl TaskAttempt {
 }
 
 pub(super) fn action_label(action: &Action) -> Phrase {
-    let [.., menu_label] = action.phrases();
+    let [.., menu_label] = action_phrases(action);
     // The menu label of a one-way cut needs monitor names, so use the generic label instead.
     if menu_label == Phrase::MenuCutTo { Phrase::ToolCut } else { menu_label }
 }

@@ -9,7 +9,7 @@ use crate::player::{Breakpoint, Player};
 use crate::scenario::mistakes::positions::{items_by_time, list_items};
 use crate::scenario::mistakes::{AuthorMistake, check_conditions};
 use crate::scenario::syntax::{Position, Value};
-use crate::scenario::{Question, Scenario};
+use crate::scenario::{Question, Scenario, action_name};
 use crate::text::{LocalizedText, Phrase};
 
 /// Plays each task without any action by the student.
@@ -84,7 +84,7 @@ fn check_goal(task: &Question, at: Position, scenario: &Scenario) -> Option<Auth
 /// Reports rules that no solution can follow.
 fn check_rules(task: &Question, scenario: &Scenario) -> Option<LocalizedText> {
     let rules = &task.rules;
-    if let Some(action) = rules.require.iter().find(|action| !rules.allows(action.name())) {
+    if let Some(action) = rules.require.iter().find(|action| !rules.allows(action_name(action))) {
         return Some(Phrase::MistakeRequiredForbidden.with("action", scenario.action_text(action)));
     }
     if !rules.only.is_empty() && !rules.only.iter().any(|name| rules.allows(name)) {

@@ -28,6 +28,7 @@ mod unsolved;
 mod variant;
 
 pub use anonymize::{PLACEHOLDER_FSID, is_placeholder_name, is_uuid, placeholder_name};
+pub use format::{action_name, action_phrases};
 pub use hide::{Concept, ConceptSet, Hide};
 pub use model::*;
 pub use overlays::{Overlay, Overlays};

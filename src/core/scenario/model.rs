@@ -10,7 +10,7 @@ use crate::mon::{
     named,
 };
 use crate::sim::{Action, BadAction, Cluster, MonSpec, Network, Starts};
-use crate::text::{Lang, LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase};
 
 /// The version of the simulation's behavior, recorded in saved runs. Increment it when correct runs deliberately play
 /// differently, as with new timing or random numbers. Correcting a wrong result keeps it, and needs an upgrade note.
@@ -130,14 +130,6 @@ impl From<BadAction> for LocalizedText {
         phrase.with("mon", u64::from(mon.0))
     }
 }
-
-impl std::fmt::Display for BadAction {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&LocalizedText::from(*self).text(Lang::En))
-    }
-}
-
-impl std::error::Error for BadAction {}
 
 /// An action in a script, with its time and source.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,5 +1,7 @@
 //! Faults and operator commands that can be applied to a simulation.
 
+use std::fmt;
+
 use crate::mon::{ClockOffset, Kind, MonId, Span, Strategy};
 use crate::sim::{How, Session, Share};
 
@@ -148,6 +150,27 @@ pub enum BadAction {
     /// A message ordinal is 0, or a loss rate exceeds 100%.
     Number,
 }
+
+impl fmt::Display for BadAction {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Unknown(MonId(mon)) => write!(f, "there is no monitor number {mon}"),
+            Self::SelfLink(MonId(mon)) => write!(f, "monitor number {mon} cannot have a link to itself"),
+            Self::Twice(MonId(mon)) => write!(f, "monitor number {mon} is in more than one group"),
+            Self::Range => f.write_str("the minimum latency is greater than the maximum"),
+            Self::Lossless => f.write_str(
+                "`loss` requires `session messenger` or `session lossy`, because lossless sessions never lose \
+                 messages",
+            ),
+            Self::Number => f.write_str(
+                "a number is out of range: a message number must be at least 1, and a probability must be between 0 \
+                 and 1",
+            ),
+        }
+    }
+}
+
+impl std::error::Error for BadAction {}
 
 #[doc(hidden)]
 impl Action {

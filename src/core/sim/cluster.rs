@@ -1,8 +1,10 @@
 //! The initial configuration of a simulated cluster.
 
 use crate::mon::monmap::Rules;
-use crate::mon::{Edition, Features, MonId, Options, Release, RulesOff, State, named};
+use crate::mon::{Edition, Features, MonId, Options, Release, RulesOff, State, bit_set, named};
 use crate::sim::Network;
+
+bit_set!(MonSet of MonId);
 
 /// The monitors, monmap, options and network with which a simulation starts.
 #[derive(Clone, Debug)]

@@ -25,7 +25,7 @@ mod trace;
 mod world;
 
 pub use action::{Action, BadAction, HealLink, MessageOp, MessageRef};
-pub use cluster::{Cluster, MonSpec, Starts, default_addr, default_name};
+pub use cluster::{Cluster, MonSet, MonSpec, Starts, default_addr, default_name};
 pub use invariants::Property;
 pub(crate) use network::all_links;
 pub use network::{Flight, HELD_MAX, How, Link, LinkState, Network, Session, Share, Wire};

@@ -1,9 +1,28 @@
 //! Decides whether an action would have an effect, without applying it.
 
+use crate::mon::MonId;
 use crate::mon::message::Request;
-use crate::sim::{Action, World};
+use crate::sim::{Action, Link, World, all_links};
 
 impl World {
+    /// Whether the cluster is already in the state that `action` would put it in, or the monitor cannot perform it.
+    pub fn is_redundant(&self, action: &Action) -> bool {
+        let is_participating = |mon: &MonId| self.monitor(*mon).elector.participating();
+        let is_intact = |(from, to)| matches!(self.wire().link(from, to), Link { cut_by: None, filter: None, .. });
+        match action {
+            Action::Kill(mons) | Action::KillHost(mons) | Action::Terminate(mons) => {
+                !mons.iter().any(|mon| self.process(*mon).up)
+            }
+            Action::Pause(mons) => !mons.iter().any(|mon| self.is_running(*mon)),
+            Action::Resume(mons) => mons.iter().all(|mon| self.process(*mon).paused_by.is_none()),
+            Action::QuorumExit(mon) => !self.is_running(*mon) || !is_participating(mon),
+            Action::QuorumEnter(mon) => !self.is_running(*mon) || is_participating(mon),
+            Action::Partition { groups, .. } => self.partition() == groups,
+            Action::Heal(None) => all_links(self.monitors().len()).all(is_intact),
+            _ => false,
+        }
+    }
+
     /// Whether `action` would have an effect now. Unlike [`Self::is_redundant`], this also covers the commands that
     /// the monitors would reject or ignore.
     pub(crate) fn is_possible(&self, action: &Action) -> bool {

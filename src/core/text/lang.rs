@@ -2,8 +2,8 @@
 
 use std::sync::{LazyLock, OnceLock};
 
-use super::Phrase;
-use super::catalog::{self, Catalog};
+use super::catalog::Catalog;
+use super::{Phrase, catalog};
 
 /// Expands to the contents of the catalog files in `locales/<tag>/`.
 macro_rules! catalogs {
@@ -69,6 +69,24 @@ impl Lang {
     /// The text of a phrase that has no placeholders.
     pub fn text(self, phrase: Phrase) -> &'static str {
         self.template(phrase)
+    }
+
+    /// Translates a phrase without placeholders into an owned string.
+    pub fn owned(self, phrase: Phrase) -> String {
+        self.text(phrase).to_owned()
+    }
+
+    /// Joins items into a list: `mon.a, mon.b and mon.c`.
+    pub fn list<S: AsRef<str>>(self, items: &[S]) -> String {
+        let mut out = String::new();
+        for (i, item) in items.iter().enumerate() {
+            if i > 0 {
+                let is_last = i + 1 == items.len();
+                out.push_str(self.text(if is_last { Phrase::ListAnd } else { Phrase::ListComma }));
+            }
+            out.push_str(item.as_ref());
+        }
+        out
     }
 
     pub(crate) fn translate<'a>(self, id: &str, english: &'a str) -> &'a str {

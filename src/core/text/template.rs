@@ -135,14 +135,6 @@ args! {
     u64: n => Self::Text(n.to_string());
 }
 
-pub(crate) fn push_decimal(out: &mut String, n: u64) {
-    out.push_str(&n.to_string());
-}
-
-pub fn decimal(n: u64) -> String {
-    n.to_string()
-}
-
 /// A part of a template: literal text, or the name between a pair of braces.
 pub(crate) enum TemplatePiece<'a> {
     Text(&'a str),

@@ -1,21 +1,10 @@
 //! Formats faults and operator commands as translated text, such as "you killed mon.a".
 
-use super::stage::scene::{ActionScene, Scene};
-use super::wording::push_fixed;
 use crate::mon::{ClockOffset, MonId, Span};
-use crate::scenario::By;
+use crate::scenario::action_phrases;
 use crate::sim::{Action, How, MessageOp, MessageRef, Share};
-use crate::text::{Lang, Phrase};
-
-/// Describes a past action as a clause: `you killed mon.a`.
-pub(crate) fn describe_past_action(past_action: &ActionScene, scene: &Scene, lang: Lang) -> String {
-    let actor = lang.text(match past_action.by {
-        By::User => Phrase::WhoYou,
-        By::Author => Phrase::WhoScript,
-    });
-    let name_of = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
-    describe_action(&past_action.action, &name_of, ActionForm::Past { who: actor }, lang)
-}
+use crate::text::{Lang, Phrase, push_fixed};
+use crate::view::wording::kind_name;
 
 /// The grammatical form in which an action is described.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,7 +22,7 @@ pub fn describe_action<'n>(
     form: ActionForm<'_>,
     lang: Lang,
 ) -> String {
-    let [past_phrase, command_phrase, _] = action.phrases();
+    let [past_phrase, command_phrase, _] = action_phrases(action);
     let (phrase, actor) = match form {
         ActionForm::Past { who } => (past_phrase, who),
         ActionForm::Command => (command_phrase, ""),
@@ -87,7 +76,7 @@ fn format_amount(action: &Action, lang: Lang) -> String {
 /// Identifies a message as scenarios do, by its type, ordinal and link: `propose #3 a → b`.
 fn format_message<'n>(message: &MessageRef, name_of: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
     Phrase::OneMessage
-        .with("kind", lang.kind(message.kind))
+        .with("kind", kind_name(message.kind, lang))
         .with("n", u64::from(message.ordinal))
         .with("from", name_of(&message.from))
         .with("to", name_of(&message.to))

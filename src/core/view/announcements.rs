@@ -6,12 +6,12 @@
 use super::episodes::sentence;
 use super::inspect::names::Names;
 use super::log;
-use super::wording::{Line, Role, thousandths};
 use crate::mon::Time;
 use crate::player::Player;
 use crate::player::episodes::{Episode, Episodes};
 use crate::sim::{Event, EventKind};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase, Role, thousandths};
+use crate::view::episodes::EpisodeText;
 
 /// Generates announcements, omitting what has already been announced.
 #[derive(Clone, Debug, Default)]
@@ -53,7 +53,7 @@ impl Announcer {
 
     /// Announces an episode's title and its latest statement, each only if it is new.
     fn announce_episode(&mut self, episode: &Episode<'_>, player: &Player, lang: Lang) -> Vec<String> {
-        let text = episode.text(player, lang);
+        let text = EpisodeText::new(&episode, player, lang);
         let mut sentences = Vec::new();
 
         let is_new_episode = self.episode_first_event != episode.first_event;

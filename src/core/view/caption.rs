@@ -1,11 +1,10 @@
 //! Builds a run's caption (its title and main settings), and the file names of its exports.
 
-use super::wording::push_fixed;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::gallery::GALLERY;
 use crate::scenario::{Origin, Scenario};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Phrase, push_fixed};
 
 /// The number of characters of a title that a file name uses.
 const MAX_SLUG_CHARS: usize = 60;

@@ -1,42 +1,26 @@
 //! Renders one instant as an image for export: the cluster view, verdict, legend and timeline, without controls.
 
+use super::Source;
 use super::draw::text_width::{fitted_text, text_width, truncated, wrapped};
-use super::draw::{Anchor, Form, Pen, Shape, TextStyle, glyph, svg, unit_vector};
+use super::draw::{Anchor, Form, Pen, Picture, Shape, TextStyle, glyph, svg, unit_vector};
+use super::episodes::captions;
 use super::phase_bar::PhaseBar;
 use super::stage::display::{MonitorStyle, StagePicture};
-use super::stage::emphasis::picture_with_phases;
 use super::stage::headline::stage_verdict;
 use super::stage::in_motion::MovingParts;
 use super::stage::layout::{Layout, Rect, StageViewport};
 use super::stage::legend::{ROWS, counts, word};
+use super::stage::provenance::{EvidenceLevel, Provenance};
 use super::stage::scene::{MonScene, Scene};
 use super::stage::scene_of_player::gather;
 use super::timeline::phase_axis::PHASE_BAR_HEIGHT;
 use super::timeline::{GUTTER, SUB, Scale, TimelineView, VERTICAL_MARGINS, ZOOM_ONE};
 use super::verdict::Verdict;
-use super::wording::Line;
-use super::{EvidenceLevel, Provenance, Source};
 use crate::mon::{RulesOff, Time};
 use crate::player::Player;
 use crate::player::phases::Phases;
 use crate::scenario::{Scenario, rules_off_notice};
-use crate::text::{Lang, LocalizedText, Phrase};
-
-/// A self-contained image that any rendering backend can draw.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Picture {
-    pub size: (f32, f32),
-    pub title: String,
-    pub shapes: Vec<Shape>,
-}
-
-impl Picture {
-    /// Creates a picture with an opaque background behind `shapes`.
-    pub fn new(size: (f32, f32), title: String, mut shapes: Vec<Shape>) -> Self {
-        shapes.insert(0, Shape::filled_box("bg", [0.0, 0.0, size.0, size.1]));
-        Self { size, title, shapes }
-    }
-}
+use crate::text::{Lang, Line, LocalizedText, Phrase};
 
 /// The minimum width, in pixels, at which the verdict and legend are drawn on top of the cluster view. Must match the
 /// style sheet.
@@ -405,6 +389,16 @@ fn timeline_shapes(
         if now_x > view_width { now_x - view_width * 6 / 7 } else { 0 }
     });
     TimelineView::new(source, &facts, scale, scroll_offset, viewport, options.lang).shapes("panel")
+}
+
+/// Renders an image of the current instant. Its time axis is the phase bar, unless the options select a different
+/// scale or range.
+pub fn picture_with_phases(player: &Player, phases: &Phases, image_options: &ImageOptions) -> Picture {
+    let phase_bar = (image_options.window == Window::default()).then(|| PhaseBar::new(player, phases));
+    let caption = captions::caption(phases, player, image_options.lang).text();
+
+    let scene = Scene { focus: phases.focus(player), ..gather(player) };
+    render_scene(player, &scene, phase_bar.as_ref(), &caption, image_options)
 }
 
 #[cfg(test)]

@@ -37,4 +37,4 @@ pub mod verdict;
 pub mod why;
 pub mod wording;
 
-pub use source::{Direction, EventRow, EvidenceLevel, Provenance, QuotedLine, SkipUnit, Source};
+pub use source::{Direction, EventRow, QuotedLine, SkipUnit, Source};

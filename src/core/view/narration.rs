@@ -1,8 +1,8 @@
 //! Adapts the cluster view and the timeline to a lesson's current note, question or task.
 
-use super::action_text::describe_past_action;
 use super::note::{Piece, pieces};
 use super::stage::scene::{ActionScene, Scene};
+use super::verdict::describe_past_action;
 use crate::lesson::Lesson;
 use crate::mon::{MonId, Span, State};
 use crate::player::Player;

@@ -1,8 +1,8 @@
 //! Parses a scenario note into text, inline code, monitor names and glossary terms.
 
-use super::wording::{Line, Role};
 use crate::mon::MonId;
 use crate::text::glossary::Term;
+use crate::text::{Line, Role};
 
 /// A token of a parsed note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,6 +11,7 @@ use crate::player::lead_in::SETTLE_TIME;
 use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::ConceptSet;
 use crate::text::{Lang, Phrase};
+use crate::view::wording::reword;
 
 /// The duration first assumed for a segment whose end is unknown. The duration doubles whenever the segment outlasts
 /// it, so that the timeline rarely needs rescaling.
@@ -31,7 +32,7 @@ pub enum SegmentKind {
 
 impl SegmentKind {
     pub fn label(self, hidden: ConceptSet, lang: Lang) -> String {
-        let text = |phrase| lang.owned(hidden.reword(phrase));
+        let text = |phrase| lang.owned(reword(phrase, hidden));
         match self {
             Self::Phase(kind) => text(kind.label()),
             Self::Rounds(1) => text(Phrase::EpisodeOneRound),

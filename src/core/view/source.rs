@@ -6,64 +6,17 @@ use serde::{Deserialize, Serialize};
 use super::comparison::labels;
 use super::release_caveat::release_caveat;
 use super::stage::headline::stage_verdict;
+use super::stage::provenance::{EvidenceLevel, Provenance};
 use super::stage::scene::Scene;
 use super::stage::scene_of_player::gather;
 use super::timeline::{Facts, Notes, facts_of};
 use super::verdict::Verdict;
-use super::wording::thousandths;
 use super::{caption, log};
-use crate::mon::{MonId, State, Time};
+use crate::mon::{MonId, Time};
 use crate::player::{Clock, Player, Target, is_mark};
 use crate::scenario::ConceptSet;
 use crate::sim::Event;
-use crate::text::{Lang, Phrase};
-
-/// Whether a fact about a real cluster was observed, was inferred, or is unknown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum EvidenceLevel {
-    /// Observed: a log line or a command's output states it.
-    Observed,
-    /// Inferred from other observations.
-    Inferred,
-    Unknown,
-}
-
-impl EvidenceLevel {
-    pub const ALL: [Self; 3] = [Self::Observed, Self::Inferred, Self::Unknown];
-
-    pub const fn phrase(self) -> Phrase {
-        match self {
-            Self::Observed => Phrase::RecordedInLog,
-            Self::Inferred => Phrase::RecordedConcluded,
-            Self::Unknown => Phrase::RecordedUnknown,
-        }
-    }
-}
-
-/// How certain the displayed state and rank of a real monitor are.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Provenance {
-    pub level: EvidenceLevel,
-    /// Whether the monitor is known to be out of quorum, but its exact state is unknown.
-    pub is_only_out: bool,
-    pub is_rank_known: bool,
-}
-
-impl Provenance {
-    /// Returns the label for a monitor whose exact state is unknown: out of quorum, in quorum (observed), or running
-    /// (inferred).
-    pub(super) const fn partial_state_label(self, state: Option<State>) -> Option<Phrase> {
-        if self.is_only_out {
-            return Some(Phrase::RecordedOut);
-        }
-        match (state, self.level) {
-            (None, EvidenceLevel::Observed) => Some(Phrase::StatusInQuorum),
-            (None, EvidenceLevel::Inferred) => Some(Phrase::RecordedRunning),
-            _ => None,
-        }
-    }
-}
+use crate::text::{Lang, Phrase, thousandths};
 
 /// One row of the event log: an event's description, causes and supporting log lines.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,12 +1,13 @@
 //! The verdict: a summary of at most three lines. It names the leader, epoch and quorum, or says why and for how long
 //! map updates have been blocked.
 
-use super::action_text::describe_past_action;
-use super::stage::scene::{MonScene, Scene};
-use super::wording::{Line, Role, Tone, rounded_seconds};
+use super::action_text::{ActionForm, describe_action};
+use super::stage::scene::{ActionScene, MonScene, Scene};
 use crate::mon::{ElectionRule, MonId, Span, State, Time};
+use crate::scenario::By;
 use crate::sim::Action;
-use crate::text::{Lang, LocalizedText, Phrase};
+use crate::text::{Lang, Line, LocalizedText, Phrase, Role, Tone, rounded_seconds};
+use crate::view::wording::{number_word, reword, reword_message};
 
 /// The time after which an unfinished first election is reported as an outage.
 pub(super) const STARTUP_DEADLINE: Time = Time::from_ms(15_000);
@@ -68,7 +69,7 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         None => Phrase::VerdictNoneYet,
     };
     Verdict {
-        headline: LocalizedText::from(scene.hidden.reword(phrase)).line(lang),
+        headline: LocalizedText::from(reword(phrase, scene.hidden)).line(lang),
         count: outage_duration_line(outage_start, now, lang),
         line: builder.count_running(),
         since,
@@ -113,7 +114,7 @@ pub(super) fn outage_duration_line(since: Option<Time>, now: Time, lang: Lang) -
 }
 
 pub(super) fn leader_headline(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
-    leader_line(scene.hidden.reword(Phrase::VerdictLeader), leader, lang)
+    leader_line(reword(Phrase::VerdictLeader, scene.hidden), leader, lang)
 }
 
 fn leader_line(phrase: Phrase, mon: &MonScene, lang: Lang) -> Line {
@@ -130,7 +131,7 @@ pub(super) fn membership_line(scene: &Scene, leader: &MonScene, lang: Lang) -> L
 pub(super) fn quorum_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
     let builder = VerdictBuilder { scene, lang };
     let detail = match builder.absent_members(leader).find(|mon| builder.is_stale_leader(mon)) {
-        Some(stale_leader) => Some(leader_line(scene.hidden.reword(Phrase::VerdictLost), stale_leader, lang)),
+        Some(stale_leader) => Some(leader_line(reword(Phrase::VerdictLost, scene.hidden), stale_leader, lang)),
         None => builder.describe_absent_members(leader),
     };
     builder.describe_quorum(leader, detail)
@@ -154,7 +155,7 @@ fn format_or_unknown(n: Option<u32>) -> String {
 impl VerdictBuilder<'_> {
     /// Renders a message without the concepts that the scene hides.
     fn line(&self, message: LocalizedText) -> Line {
-        self.scene.hidden.reword_message(message).line(self.lang)
+        reword_message(message, self.scene.hidden).line(self.lang)
     }
 
     /// Returns the headline and detail line if any leader can update maps.
@@ -178,7 +179,7 @@ impl VerdictBuilder<'_> {
 
         let leaders = ids.iter().filter_map(|id| self.scene.mon(*id));
         let quorums = leaders.map(|leader| self.scene.names_of(leader.quorum)).collect::<Vec<_>>().join(" | ");
-        let headline = Phrase::VerdictSeveralLeaders.with("number", self.lang.number(ids.len()));
+        let headline = Phrase::VerdictSeveralLeaders.with("number", number_word(ids.len(), self.lang));
         Some((headline.line(self.lang), self.line(Phrase::VerdictQuorums.with("quorums", quorums))))
     }
 
@@ -281,4 +282,14 @@ impl VerdictBuilder<'_> {
             .with("what", describe_past_action(cause, self.scene, self.lang))
             .line(self.lang)
     }
+}
+
+/// Describes a past action as a clause: `you killed mon.a`.
+pub(crate) fn describe_past_action(past_action: &ActionScene, scene: &Scene, lang: Lang) -> String {
+    let actor = lang.text(match past_action.by {
+        By::User => Phrase::WhoYou,
+        By::Author => Phrase::WhoScript,
+    });
+    let name_of = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
+    describe_action(&past_action.action, &name_of, ActionForm::Past { who: actor }, lang)
 }

@@ -3,6 +3,7 @@
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::code::{CodeFunction, CodeLine};
+use monscope_core::view::wording::branch_texts;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -140,7 +141,8 @@ fn line_content(line: &CodeLine, omitted_keyword: &str, has_run: bool, lang: Lan
     let notes: Vec<&str> = [&line.values, answer, result].into_iter().filter(|note| !note.is_empty()).collect();
 
     // The branches' sentences explain a line in the reader's language.
-    let sentences = line.branches.iter().map(|branch| [branch.id(), ": ", lang.branch(*branch).sentence].concat());
+    let sentences =
+        line.branches.iter().map(|branch| [branch.id(), ": ", branch_texts(*branch, lang).sentence].concat());
     let title = sentences.reduce(|title, sentence| title + "\n" + &sentence);
 
     html! {

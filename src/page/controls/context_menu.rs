@@ -4,9 +4,10 @@
 use monscope_core::mon::MonId;
 use monscope_core::sim::{Action, EventId};
 use monscope_core::text::{LocalizedText, Phrase};
-use monscope_core::view::Direction;
+use monscope_core::view::episodes::{round_title, vote_rows};
 use monscope_core::view::inspect::flight::{self, InFlightRow};
-use monscope_core::view::menu::{self, Group, Item, ItemEffect};
+use monscope_core::view::menu::{Group, Item, ItemEffect};
+use monscope_core::view::{Direction, menu};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -202,7 +203,7 @@ fn message_list_content(page: &PageHandle, hovered_message_id: &UseStateHandle<O
 fn votes_content(page: &PageHandle, candidate: MonId) -> Content {
     let lang = page.lang;
     let (title, rows) = page.run.with_player(|player| match player.current_round(candidate) {
-        Some(round) => (round.title(player, lang), round.rows(player, lang)),
+        Some(round) => (round_title(&round, player, lang), vote_rows(&round, player, lang)),
         None => (lang.owned(Phrase::VotesRoundOver), Vec::new()),
     });
     Content {

@@ -1,8 +1,7 @@
 //! Controls for the timeline's scale, breakpoints and loop, and for returning to an abandoned run.
 
 use monscope_core::mon::Time;
-use monscope_core::text::Phrase;
-use monscope_core::view::wording::tenths;
+use monscope_core::text::{Phrase, tenths};
 use yew::prelude::*;
 
 use super::breakpoints;

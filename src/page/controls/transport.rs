@@ -2,7 +2,8 @@
 
 use monscope_core::scenario::syntax::Number;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::{Direction, EvidenceLevel, SkipUnit};
+use monscope_core::view::stage::provenance::EvidenceLevel;
+use monscope_core::view::{Direction, SkipUnit};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 

@@ -13,8 +13,7 @@ use gloo_events::EventListener;
 use monscope_core::editor::assist::time_at_caret;
 use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
-use monscope_core::text::Phrase;
-use monscope_core::view::wording::thousandths;
+use monscope_core::text::{Phrase, thousandths};
 use web_sys::{HtmlSelectElement, window};
 use yew::prelude::*;
 

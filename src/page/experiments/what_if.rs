@@ -10,8 +10,7 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use monscope_core::experiment::{Case, OutageSummary, WhatIf};
 use monscope_core::mon::{MonId, Span};
 use monscope_core::scenario::Origin;
-use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::wording::tenths;
+use monscope_core::text::{Lang, Phrase, tenths};
 use web_sys::Element;
 use yew::prelude::*;
 

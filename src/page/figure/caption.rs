@@ -2,7 +2,7 @@
 
 use monscope_core::figure::clip::Clip;
 use monscope_core::scenario::ConceptSet;
-use monscope_core::view::wording::Line;
+use monscope_core::text::Line;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

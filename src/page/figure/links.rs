@@ -10,6 +10,7 @@ use monscope_core::mon::{Rank, State};
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::view::draw::{HUES, Palette};
 use monscope_core::view::stage::scene::MonScene;
+use monscope_core::view::wording::state_name;
 use web_sys::HtmlElement;
 
 use super::Controller;
@@ -172,7 +173,7 @@ impl ProseLinks {
         let rank = monitor.rank.map(|rank| rank.0.to_string()).unwrap_or_default();
         let _ = link.set_attribute("data-state", state.name());
         let _ = link.set_attribute("data-rank", &rank);
-        set_default_title(link, self.controller.lang.state(state));
+        set_default_title(link, state_name(state, self.controller.lang));
 
         let palette_colors = self.palette_colors.borrow();
         for (property, hue) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_colors(monitor)) {

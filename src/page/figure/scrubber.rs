@@ -7,6 +7,7 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::ConceptSet;
 use monscope_core::text::Phrase;
+use monscope_core::view::wording::reword;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -39,7 +40,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
 
     let lang = controller.lang;
     let label_of = |segment: &ClipSegment, hidden: ConceptSet| {
-        segment.kind.map_or("…", |kind| lang.text(hidden.reword(kind.label())))
+        segment.kind.map_or("…", |kind| lang.text(reword(kind.label(), hidden)))
     };
     let phase_label = label_of(&clip.segments()[current_index], ConceptSet::EMPTY);
     let value_text = match paused_time_text {

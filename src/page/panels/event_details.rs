@@ -1,9 +1,8 @@
 //! The causes and effects of the selected or latest event, shown in the Why panel.
 
 use monscope_core::sim::EventId;
-use monscope_core::text::Phrase;
+use monscope_core::text::{Phrase, tenths};
 use monscope_core::view::why::{Cause, effects, explain};
-use monscope_core::view::wording::tenths;
 use yew::prelude::*;
 
 use crate::page::browser::icon;

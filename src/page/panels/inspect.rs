@@ -1,12 +1,11 @@
 //! The Inspect panel: a monitor's state compared with the actual cluster, or formatted as Ceph's status output.
 
 use monscope_core::mon::{MonId, State};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::{Lang, Phrase, thousandths};
 use monscope_core::view::inspect::ceph_output::Command;
 use monscope_core::view::inspect::{
     Belief, Countdown, FieldRow, FieldSnapshot, Inspect, MessageRow, first, inspect, latest,
 };
-use monscope_core::view::wording::thousandths;
 use yew::prelude::*;
 
 use super::PanelEntry;

@@ -7,6 +7,7 @@ use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::code::Listings;
 use monscope_core::view::manual::{Section, Topic};
 use monscope_core::view::why::ids_of;
+use monscope_core::view::wording::branch_texts;
 use yew::prelude::*;
 
 use crate::page::code::Listing;
@@ -73,7 +74,7 @@ fn procedure_section(procedure: Procedure, lang: Lang) -> Html {
 }
 
 fn branch_entry(branch: Branch, class: Option<&'static str>, lang: Lang) -> Html {
-    html! { <div {class}><dt>{ branch.id() }</dt><dd>{ lang.branch(branch).sentence }</dd></div> }
+    html! { <div {class}><dt>{ branch.id() }</dt><dd>{ branch_texts(branch, lang).sentence }</dd></div> }
 }
 
 /// Shows the function that contains `branch`, with the branch's lines highlighted.

@@ -42,7 +42,7 @@ pub fn use_refresh(page: &PageHandle) {
 #[hook]
 fn use_scroll_to_end(page: &PageHandle, root: &NodeRef, current: Option<&EpisodeText>, shows_details: bool) {
     let progress = current.map(|episode| (episode.start, episode.steps.len(), episode.conclusion.is_some()));
-    use_element(root, (progress, repair_label(page), shows_details), |root: Element| {
+    use_element(root, (progress, offered_repair(page), shows_details), |root: Element| {
         // Observe the parent, because opening an earlier episode can add a scrollbar, which resizes the panel.
         SizeObserver::new(&root.parent_element()?, move || set_scroll_top(&root, root.scroll_height()))
     });
@@ -111,7 +111,7 @@ fn WhyView() -> Html {
 fn recent_episodes(page: &PageHandle) -> Vec<EpisodeText> {
     page.run.phases(|phases, player| {
         let recent = phases.episodes.started(player).rev().take(EARLIER_EPISODES + 1).rev();
-        recent.map(|episode| episode.text(player, page.lang)).collect()
+        recent.map(|episode| EpisodeText::new(&episode, player, page.lang)).collect()
     })
 }
 
@@ -195,9 +195,9 @@ fn step_item(page: &PageHandle, step: &StepText, is_latest: bool) -> Html {
 }
 
 /// Returns the text of the repair button. A repair would solve a task, and is not tested on both runs of a comparison.
-fn repair_label(page: &PageHandle) -> Option<String> {
+fn offered_repair(page: &PageHandle) -> Option<String> {
     let is_offered = !page.run.story().is_task_open() && page.run.first().second().is_none();
-    let label = page.run.phases(|phases, player| phases.episodes.repair_label(player, page.lang));
+    let label = page.run.phases(|phases, player| repair_label(&phases.episodes, player, page.lang));
     if is_offered { label } else { None }
 }
 
@@ -213,7 +213,7 @@ fn apply_repair(page: &PageHandle) {
 pub(crate) fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_from: Option<Time>) -> Html {
     let lang = page.lang;
     let scene = page.run.scene();
-    let repair = repair_label(page);
+    let repair = offered_repair(page);
     let is_stuck = conclusion.outcome.is_stuck();
     let warns_of_netsplit = !is_stuck && !scene.splits.is_empty();
     let netsplit_warning = warns_of_netsplit.then(|| verdict(&scene, scene.now, lang).since);

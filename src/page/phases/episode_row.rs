@@ -1,7 +1,7 @@
 //! The row of episodes above the phase bar.
 
 use monscope_core::text::Phrase;
-use monscope_core::view::episodes::row::{ChipKind, EpisodeChip};
+use monscope_core::view::episodes::row::{ChipKind, EpisodeChip, episode_chips};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -16,7 +16,7 @@ pub(crate) fn EpisodeRow() -> Html {
     let lang = page.lang;
     let has_notes = page.tab == EDITOR_TAB;
     let chips = use_run_at(UpdateRate::Text, &page.run, move |run| {
-        run.phases(|phases, player| phases.episodes.row(player, has_notes, lang))
+        run.phases(|phases, player| episode_chips(&phases.episodes, player, has_notes, lang))
     });
     let root = use_node_ref();
     use_element(&root, chips.clone(), |row: Element| {

@@ -5,10 +5,10 @@ mod episode_row;
 use monscope_core::mon::Kind;
 use monscope_core::player::phases::{PhaseKind, Phases};
 use monscope_core::scenario::ConceptSet;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::{Lang, Line, Phrase};
 use monscope_core::view::draw::glyph;
+use monscope_core::view::episodes::captions;
 use monscope_core::view::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
-use monscope_core::view::wording::Line;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -26,7 +26,7 @@ pub(super) struct PhaseProps {
 }
 
 pub(super) fn current_caption(run: &RunHandle, lang: Lang) -> Line {
-    let caption = if run.is_stepping() { Phases::caption_beside_why } else { Phases::playback_caption };
+    let caption = if run.is_stepping() { captions::caption_beside_why } else { captions::playback_caption };
     run.phases(|phases, player| caption(phases, player, lang))
 }
 

@@ -1,10 +1,10 @@
 //! Renders styled text, message icons, and the icons for observed, inferred and unknown facts as yew nodes.
 
 use monscope_core::mon::State;
-use monscope_core::view::EvidenceLevel;
+use monscope_core::text::{Line, Role, Run};
 use monscope_core::view::draw::glyph::{Glyph, Paint};
+use monscope_core::view::stage::provenance::EvidenceLevel;
 use monscope_core::view::why::Head;
-use monscope_core::view::wording::{Line, Role, Run};
 use yew::prelude::*;
 
 pub(crate) fn line(line: &Line) -> Html {

@@ -2,12 +2,11 @@
 
 use monscope_core::lesson::{GoalVerdict, MAX_GOAL_STEPS};
 use monscope_core::scenario::ConceptSet;
-use monscope_core::text::Lang;
 use monscope_core::text::glossary::Term;
+use monscope_core::text::{Lang, Role};
 use monscope_core::view::note;
 use monscope_core::view::stage::scene::Scene;
 use monscope_core::view::verdict::Verdict;
-use monscope_core::view::wording::Role;
 use yew::prelude::*;
 
 use super::svg::line;

@@ -1,14 +1,13 @@
 //! User commands: applying and undoing actions, and opening scenarios.
 
 use monscope_core::mon::{MonId, State, Time};
-use monscope_core::scenario::Scenario;
-use monscope_core::scenario::gallery::{self, Entry};
+use monscope_core::scenario::gallery::Entry;
+use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Action, How};
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::{Line, LocalizedText, Phrase};
 use monscope_core::view::caption::title;
 use monscope_core::view::menu;
 use monscope_core::view::practice::Practice;
-use monscope_core::view::wording::Line;
 
 use super::PageHandle;
 use super::ui_state::{Change, FirstScreen, Menu, Tool, View};

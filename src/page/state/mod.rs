@@ -12,9 +12,8 @@ mod ui_state;
 use std::ops::Deref;
 
 use monscope_core::mon::MonId;
-use monscope_core::text::Phrase;
+use monscope_core::text::{Line, Phrase};
 use monscope_core::view::comparison;
-use monscope_core::view::wording::Line;
 use yew::prelude::*;
 
 pub(super) use editor::{EDITOR_TAB, EditorHandle};

@@ -7,8 +7,7 @@ use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::links::page_options::Panel;
 pub(crate) use monscope_core::scenario::links::page_options::Theme;
 use monscope_core::sim::EventId;
-use monscope_core::text::Lang;
-use monscope_core::view::wording::Line;
+use monscope_core::text::{Lang, Line};
 use yew::prelude::*;
 
 use super::case::{CaseChange, CaseState};

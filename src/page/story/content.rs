@@ -4,6 +4,7 @@ use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, TaskStatus, Ver
 use monscope_core::mon::{Rank, Time};
 use monscope_core::scenario::gallery::{self, Entry};
 use monscope_core::text::Phrase;
+use monscope_core::view::episodes::EpisodeText;
 use monscope_core::view::narration::task_summary;
 use yew::prelude::*;
 
@@ -163,7 +164,7 @@ fn action_since(page: &PageHandle, step_time: Option<Time>) -> Option<String> {
 
         // Until the monitors react, the caption itself names the action.
         let caption = current_caption(&page.run, page.lang).text();
-        let title = episode.text(player, page.lang).title;
+        let title = EpisodeText::new(&episode, player, page.lang).title;
         if caption.starts_with(&title) { None } else { Some(title) }
     })
 }

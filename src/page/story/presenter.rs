@@ -1,5 +1,6 @@
 //! The text of presenter mode when no story is being told.
 
+use monscope_core::view::episodes::EpisodeText;
 use yew::prelude::*;
 
 use super::content::render_transition;
@@ -14,7 +15,7 @@ pub(crate) fn PresenterText() -> Html {
     use_refresh(page);
 
     let conclusion = page.run.phases(|phases, player| {
-        let text = phases.episodes.current(player)?.text(player, page.lang);
+        let text = EpisodeText::new(&phases.episodes.current(player)?, player, page.lang);
         Some((text.title, text.conclusion?))
     });
     let is_comparing = page.for_second_run().is_some();

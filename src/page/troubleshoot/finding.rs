@@ -5,7 +5,7 @@ use monscope_core::mon::Time;
 use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::gallery;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::EvidenceLevel;
+use monscope_core::view::stage::provenance::EvidenceLevel;
 use monscope_diagnosis::findings::{Confidence, LearnMore, Quote, Severity};
 use monscope_diagnosis::troubleshoot::Entry;
 use yew::prelude::*;

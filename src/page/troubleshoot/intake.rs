@@ -7,8 +7,7 @@ use monscope_core::input::{is_lone_sentence, read};
 use monscope_core::mon::Time;
 use monscope_core::scenario::limits::DOCUMENT_MAX;
 use monscope_core::scenario::{ENGINE, Origin, Scenario};
-use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::wording::Line;
+use monscope_core::text::{Lang, Line, Phrase};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, File, FileList};
 

@@ -4,8 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use monscope_core::scenario::parse;
-use monscope_core::text::Phrase;
-use monscope_core::view::wording::{Line, Role, Run};
+use monscope_core::text::{Line, Phrase, Role, Run};
 use monscope_diagnosis::troubleshoot::Outcome;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::AbortController;

@@ -2,12 +2,11 @@
 
 use monscope_core::mon::{ClockOffset, MonId, Span};
 use monscope_core::player::Player;
-use monscope_core::player::episodes::MonSet;
 use monscope_core::player::episodes::conclusion::{Conclusion, EndState, Obstacle, Outcome};
 use monscope_core::player::episodes::fault::Fault;
 use monscope_core::player::episodes::rule_blame::{Improvement, RuleBlame};
 use monscope_core::scenario::Change;
-use monscope_core::sim::{Action, EventKind, HealLink, Property, Share, World};
+use monscope_core::sim::{Action, EventKind, HealLink, MonSet, Property, Share, World};
 
 use super::oracle::{long_run_duration, long_run_outcome};
 

@@ -3,6 +3,7 @@
 use monscope_core::player::phases::Phases;
 use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::text::Lang;
+use monscope_core::view::episodes::captions;
 
 use super::play_until;
 
@@ -17,7 +18,7 @@ fn watch(scenario: &str, start_s: u64) -> Vec<(String, u64)> {
     let mut player = play_until(scenario, start_s);
     let (mut phases, mut clock, mut frames) = (Phases::analyzed(&player), PhaseClock::default(), Vec::new());
     while !phases.episodes.is_settled(&player) {
-        frames.push(phases.playback_caption(&player, Lang::En).text());
+        frames.push(captions::playback_caption(&phases, &player, Lang::En).text());
         clock.play(FRAME_MS * 1_000, 1_000, (&mut player, &mut phases), None);
     }
     frames.chunk_by(|a, b| a == b).map(|chunk| (chunk[0].clone(), chunk.len() as u64 * FRAME_MS)).collect()

@@ -2,12 +2,11 @@
 
 use monscope_core::mon::{Branch, ElectionRule, Kind, MonId, Rank, Span, State, Strategy};
 use monscope_core::player::Player;
-use monscope_core::player::episodes::MonSet;
 use monscope_core::player::episodes::conclusion::{
     Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, StormCause,
 };
 use monscope_core::player::episodes::scores::{Penalty, ScoreComparison};
-use monscope_core::sim::{Action, Event, EventKind, Share, World};
+use monscope_core::sim::{Action, Event, EventKind, MonSet, Share, World};
 
 use super::blame;
 use super::oracle::{long_run_duration, resolve_ranks};

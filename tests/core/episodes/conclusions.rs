@@ -1,6 +1,7 @@
 //! An example of each reason that a conclusion can give. `properties` also checks them against the oracle.
 
 use monscope_core::text::Lang;
+use monscope_core::view::episodes::EpisodeText;
 
 use super::{analyze_episodes, play_until, random};
 
@@ -119,7 +120,8 @@ pub(super) fn examples() -> impl Iterator<Item = (String, &'static str)> {
 
 fn last_conclusion(script: &str) -> String {
     let player = play_until(script, 200);
-    analyze_episodes(&player).current(&player).expect("an episode").text(&player, Lang::En).latest(Lang::En)
+    EpisodeText::new(&analyze_episodes(&player).current(&player).expect("anepisode"), &player, Lang::En)
+        .latest(Lang::En)
 }
 
 #[test]
@@ -135,7 +137,7 @@ fn a_joining_monitor_that_keeps_switching_monmaps_is_named() {
     for latency in ["1ms..5ms", "100us", "0ms"] {
         let player = play_until(&format!("{joining}; latency {latency}"), 70);
         let episodes = analyze_episodes(&player);
-        let text = episodes.current(&player).expect("an episode").text(&player, Lang::En).latest(Lang::En);
+        let text = EpisodeText::new(&episodes.current(&player).expect("anepisode"), &player, Lang::En).latest(Lang::En);
         assert!(text.contains("The peers of mon.d have different monmaps."), "{latency}: {text}");
     }
     for script in ["monitors 3; at 40s boot d", &format!("{joining}; at 60s heal")] {

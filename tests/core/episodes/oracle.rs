@@ -3,15 +3,16 @@
 use monscope_core::mon::paxos::Phase;
 use monscope_core::mon::{Branch, ElectionRule, Kind, MonId, RankSet, Span, State, Strategy, Timer};
 use monscope_core::player::Player;
+use monscope_core::player::episodes::Episode;
 use monscope_core::player::episodes::conclusion::Outcome;
 use monscope_core::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
 };
 use monscope_core::player::episodes::votes::Advantage;
-use monscope_core::player::episodes::{Episode, MonSet};
 use monscope_core::player::phases::Phases;
-use monscope_core::sim::{Action, Event, EventKind, LinkState, Property, Session, Share, World};
+use monscope_core::sim::{Action, Event, EventKind, LinkState, MonSet, Property, Session, Share, World};
 use monscope_core::text::Lang;
+use monscope_core::view::episodes::{EpisodeText, captions};
 use monscope_core::view::phase_bar::PhaseBar;
 use monscope_core::view::stage::headline::stage_verdict;
 use monscope_core::view::stage::scene::Scene;
@@ -363,7 +364,8 @@ pub(super) fn long_run_outcome(player: &Player, settling_time: Span) -> Outcome 
 
 pub(super) fn assert_well_formed(episode: &Episode<'_>, player: &Player) {
     assert!(episode.steps().count() <= 10);
-    let sentences: Vec<_> = episode.text(player, Lang::En).steps.iter().map(|step| step.text.text()).collect();
+    let sentences: Vec<_> =
+        EpisodeText::new(&episode, player, Lang::En).steps.iter().map(|step| step.text.text()).collect();
     let steps: Vec<_> = episode.steps().collect();
     assert!(votes::are_missing_votes_explained(&steps, &sentences.concat(), player), "{sentences:#?}");
     let is_partial_victory = |step: &&Step| match step.kind {
@@ -387,7 +389,7 @@ pub(super) fn assert_well_formed(episode: &Episode<'_>, player: &Player) {
         episode.all_steps.is_sorted_by_key(|step| step.event) && episode.steps().is_sorted_by_key(|step| step.moment)
     );
     for lang in Lang::ALL {
-        let text = episode.text(player, *lang);
+        let text = EpisodeText::new(&episode, player, *lang);
         for sentence in text.steps.iter().map(|step| step.text.text()).chain([text.latest(*lang)]) {
             let has_gap = ["  ", " ,", " .", "?", " 0.00 s"].iter().any(|gap| sentence.contains(gap));
             assert!(sentence.ends_with(['.', '。']) && !sentence.starts_with(' ') && !has_gap, "{sentence}");
@@ -400,7 +402,7 @@ pub(super) fn screen_text(player: &Player, phases: &mut Phases) -> String {
     phases.update(player);
     phases.episodes.complete(player, 0);
     let verdict = stage_verdict(&Scene { focus: phases.focus(player), ..gather(player) }, player.now(), Lang::En);
-    let lines = [verdict.headline, verdict.line, verdict.since, phases.caption(player, Lang::En)];
+    let lines = [verdict.headline, verdict.line, verdict.since, captions::caption(phases, player, Lang::En)];
     let bar = PhaseBar::new(player, phases);
     let segment = bar.segments[bar.current_index];
     assert!((segment.start..=segment.end).contains(&player.now()), "{bar:?} at {}", player.now());

@@ -10,6 +10,7 @@ use monscope_core::player::episodes::conclusion::{Absence, EndState, Outcome};
 use monscope_core::player::phases::Phases;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
+use monscope_core::view::episodes::repair_label;
 use monscope_test_support::cases::scaled;
 
 use super::{analyze_episodes, blame, causes, conclusions, oracle, random, votes};
@@ -132,7 +133,7 @@ impl Tally {
 
     /// Applies the repair later than it was simulated, as a reader does.
     fn check_repair(&mut self, name: &str, mut player: Player, episodes: &Episodes) {
-        let Some(label) = episodes.repair_label(&player, Lang::En) else { return };
+        let Some(label) = repair_label(&episodes, &player, Lang::En) else { return };
         self.count("repairs", 1);
         let conclusion = episodes.current(&player).and_then(|it| it.conclusion).expect(name).clone();
         for action in episodes.repair(&player) {

@@ -2,11 +2,11 @@
 
 use monscope_core::mon::{Kind, MonId, Monitor, Span, State, Strategy};
 use monscope_core::player::Player;
-use monscope_core::player::episodes::MonSet;
 use monscope_core::player::episodes::step::{ProposalReason, Step, StepKind};
 use monscope_core::player::episodes::votes::{Advantage, Obstruction, Round, Vote, VoteResult};
-use monscope_core::sim::{EventKind, LinkState, Loss, Share};
+use monscope_core::sim::{EventKind, LinkState, Loss, MonSet, Share};
 use monscope_core::text::Lang;
+use monscope_core::view::episodes::vote_rows;
 
 use super::{analyze_episodes, play_until};
 
@@ -123,7 +123,7 @@ fn is_vote_true(vote: &Vote, round: &Round, player: &Player) -> bool {
 pub(super) fn are_missing_votes_explained(steps: &[&Step], text: &str, player: &Player) -> bool {
     let rounds =
         steps.iter().filter(|step| !matches!(step.kind, StepKind::Acked { .. })).filter_map(|it| it.round.as_ref());
-    let mut rows = rounds.flat_map(|round| round.rows(player, Lang::En));
+    let mut rows = rounds.flat_map(|round| vote_rows(round, player, Lang::En));
     rows.all(|row| row.result == VoteResult::Counted || row.result.is_absence() || text.contains(&row.sentence))
 }
 

@@ -4,6 +4,7 @@ use monscope_core::player::episodes::Episodes;
 use monscope_core::player::episodes::step::StepKind;
 use monscope_core::player::phases::Phases;
 use monscope_core::text::Lang;
+use monscope_core::view::episodes::{EpisodeText, captions};
 
 use super::{analyze_episodes, play_until};
 
@@ -11,7 +12,7 @@ use super::{analyze_episodes, play_until};
 fn last_episodes(actions: &str) -> impl Iterator<Item = String> {
     (0..20).map(move |seed| {
         let player = play_until(&format!("monitors 5; seed {seed}; {actions}"), 150);
-        let text = analyze_episodes(&player).current(&player).expect("an episode").text(&player, Lang::En);
+        let text = EpisodeText::new(&analyze_episodes(&player).current(&player).expect("anepisode"), &player, Lang::En);
         text.steps.iter().map(|step| step.text.text() + "\n").collect::<String>() + &text.latest(Lang::En)
     })
 }
@@ -81,7 +82,7 @@ fn the_caption_names_the_same_monitor_as_the_latest_step() {
         let (phases, mut count) = (Phases::analyzed(&player), 0);
         while !phases.episodes.is_settled(&player) {
             player.step();
-            let caption = phases.caption_beside_why(&player, Lang::En).text();
+            let caption = captions::caption_beside_why(&phases, &player, Lang::En).text();
             let Some(step) = phases.episodes.current(&player).and_then(|it| it.steps().last()) else { continue };
             let words = match step.kind {
                 StepKind::TimedOut { .. } => "has timed out",
@@ -110,7 +111,7 @@ fn a_step_names_the_right_monitors_and_reasons() {
         ("monitors 3; at 10s pause c; at 24s resume c", "mon.c acked mon.a", "mon.b and mon.c acked"),
     ] {
         let player = play_until(script, 90);
-        let text = analyze_episodes(&player).current(&player).expect("an episode").text(&player, Lang::En);
+        let text = EpisodeText::new(&analyze_episodes(&player).current(&player).expect("anepisode"), &player, Lang::En);
         let text: String = text.steps.iter().map(|step| step.text.text() + "\n").collect();
         assert!(text.contains(right) && !text.contains(wrong), "{script}: {text}");
     }

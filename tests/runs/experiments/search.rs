@@ -1,4 +1,5 @@
 use monscope_core::experiment::{FaultKind, Found, GoalPreset, Scan, Search, SearchSpec};
+use monscope_core::scenario::action_name;
 use monscope_core::text::Lang;
 use monscope_core::{Scenario, Time};
 
@@ -75,7 +76,8 @@ fn only_the_selected_faults_are_used_and_their_times_are_round() {
         (FaultKind::Clock, "lease 1 expired", "clock"),
     ] {
         let found = find("monitors 3", &SearchSpec { faults: vec![kind, FaultKind::Heal], ..SearchSpec::new(goal) });
-        let faults: Vec<(Time, &str)> = found.faults.iter().map(|fault| (fault.at, fault.action.name())).collect();
+        let faults: Vec<(Time, &str)> =
+            found.faults.iter().map(|fault| (fault.at, action_name(&fault.action))).collect();
         assert_eq!(faults, [(seconds(10), action)]);
     }
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use monscope_core::mon::branches::BRANCHES;
 use monscope_core::mon::{Branch, RulesOff};
 use monscope_core::text::Lang;
-use monscope_core::view::wording::english_catalogs;
+use monscope_core::view::wording::{branch_texts, english_catalogs};
 
 use super::sources::{Source, SourceKind};
 
@@ -41,7 +41,12 @@ pub fn rows(sources: &[Source]) -> Vec<Row<'_>> {
         for source in sources.iter().filter(|s| s.taken.contains(&branch)) {
             taken_by.entry(source.kind).or_default().push(&source.name);
         }
-        Row { branch, sentence: Lang::En.branch(branch).sentence, crafted: crafted.get(branch.id()).copied(), taken_by }
+        Row {
+            branch,
+            sentence: branch_texts(branch, Lang::En).sentence,
+            crafted: crafted.get(branch.id()).copied(),
+            taken_by,
+        }
     };
     branches.into_iter().map(row).collect()
 }

@@ -6,6 +6,7 @@ use serde::Serialize;
 use crate::mon::{Branch, Kind, MonId, Monitor, Rank, RankSet, State, Time, Timer};
 use crate::player::Player;
 use crate::player::conditions::quorum_starting_ranks;
+use crate::scenario::action_name;
 use crate::sim::{Event, EventId, EventKind, Flight, LinkState, Loss, Property, all_links};
 use crate::text::Lang;
 
@@ -376,7 +377,7 @@ impl Player {
             message_epoch: (event.message_epoch > 0).then_some(event.message_epoch),
             timer: event.timer.map(Timer::name),
             reason: event.loss.map(Loss::name),
-            action_name: script_entry.map(|entry| entry.action.name()),
+            action_name: script_entry.map(|entry| action_name(&entry.action)),
             action: script_entry.map(|entry| self.scenario().action_text(&entry.action)),
             property: event.violated_property().map(Property::id),
             state: has_state.then(|| event.state.name()),

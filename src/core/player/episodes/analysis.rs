@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::Entry;
 use super::blame::{Blame, BlameSearch};
 use super::boundaries::truncate_script;
 use super::captions::schedule_captions;
@@ -14,12 +15,12 @@ use super::scores::ScoreComparison;
 use super::selection::select_steps;
 use super::step::Step;
 use super::sync_loops::sync_loops;
-use super::{Entry, MonSet};
 use crate::mon::monmap::Site;
 use crate::mon::{ElectionRule, Span, Time};
 use crate::player::Player;
+use crate::player::episodes::fault::faults_in_force;
 use crate::player::phases::Phase;
-use crate::sim::{Action, EventKind, Session, Share, World};
+use crate::sim::{Action, EventKind, MonSet, Session, Share, World};
 
 /// How long a conclusion waits for the messages in flight to arrive.
 const MAX_CONCLUSION_DELAY: Span = Span::from_secs(1);
@@ -292,7 +293,7 @@ impl AnalysisJob {
             EndState::SeveralLeaders(_) | EndState::NoQuorum(None) | EndState::RepeatedElections { cause: None, .. }
         );
         if is_provisional && self.blame_search.is_some() && lacks_cause {
-            blame = Blame { faults: self.run.world.faults(), decisive: Vec::new() };
+            blame = Blame { faults: faults_in_force(&self.run.world), decisive: Vec::new() };
         }
 
         // The rules are the explanation, so the faults that may not matter need no mention.

@@ -8,6 +8,7 @@ use super::forecast::Forecast;
 use super::search::{FaultSearch, Goal};
 use super::slice_budget;
 use crate::player::Player;
+use crate::player::episodes::fault::faults_in_force;
 
 /// The number of slices of work for which the search may delay an episode's analysis.
 const MAX_SLICES: usize = 24;
@@ -43,7 +44,7 @@ pub(super) struct BlameSearch {
 
 impl BlameSearch {
     pub(crate) fn new(run: &Player, is_random: bool) -> Self {
-        let faults = run.world.faults();
+        let faults = faults_in_force(&run.world);
         let search = FaultSearch::new(run.clone(), Goal::Cause, faults.clone(), Vec::new());
         let steps_left = MAX_SLICES * slice_budget(run);
         Self { search, faults, confirmed_count: 0, trial: None, steps_left, is_random }

@@ -1,11 +1,10 @@
 //! Connects the listed steps of an episode: adds remarks for what is omitted, and removes what is repeated.
 
-use super::MonSet;
 use super::narrative::MIN_NOTABLE_DELAY;
 use super::step::{PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind};
 use super::votes::{Advantage, Round, VoteResult};
 use crate::mon::MonId;
-use crate::sim::EventId;
+use crate::sim::{EventId, MonSet};
 
 /// Adds a remark wherever omitted steps would leave a gap.
 pub(super) fn add_context(steps: &mut [Step]) {

@@ -1,8 +1,7 @@
 //! The faults in force in a simulated cluster, and the action that removes each.
 
-use super::MonSet;
-use crate::mon::{ClockOffset, MonId, Monitor, RankSet, Span};
-use crate::sim::{Action, HealLink, Link, Network, Share, Trace, World, all_links};
+use crate::mon::{ClockOffset, MonId, Span};
+use crate::sim::{Action, HealLink, Link, MonSet, Network, Share, Trace, World, all_links};
 
 /// A latency counts as a fault if this many messages in sequence can outlast a timeout.
 const SLOW_MESSAGE_COUNT: u64 = 4;
@@ -92,135 +91,99 @@ impl Fault {
     }
 }
 
-impl World {
-    /// Returns whether a link is cut in either direction.
-    pub(super) fn has_cut_between(&self, a: MonId, b: MonId) -> bool {
-        self.wire().link(a, b).cut_by.is_some() || self.wire().link(b, a).cut_by.is_some()
-    }
+/// Returns the faults that affect the monmap's members or any running monitor, grouped by kind.
+pub(crate) fn faults_in_force(world: &World) -> Vec<Fault> {
+    let up: MonSet = world.by_addr().filter(|mon| world.process(*mon).up).collect();
+    let members = world.member_set();
 
-    /// Returns the monitors in the newest monmap.
-    pub(crate) fn member_set(&self) -> MonSet {
-        let Some(map) = self.newest_map() else { return MonSet::EMPTY };
-        self.members(map).map(|(_, mon)| mon).collect()
-    }
-
-    /// Returns the monitors that have `ranks` in the monmap of `monitor`.
-    pub(crate) fn resolve_ranks(&self, monitor: &Monitor, ranks: RankSet) -> MonSet {
-        ranks.iter().filter_map(|rank| self.owner(monitor.monmap.addr(rank)?)).collect()
-    }
-
-    /// Returns the faults that affect the monmap's members or any running monitor, grouped by kind.
-    pub(crate) fn faults(&self) -> Vec<Fault> {
-        let up: MonSet = self.by_addr().filter(|mon| self.process(*mon).up).collect();
-        let members = self.member_set();
-
-        let mut faults: Vec<Fault> = members.difference(up).iter().map(Fault::Down).collect();
-        faults.extend(up.iter().filter(|mon| !self.is_running(*mon)).map(Fault::Paused));
-        faults.extend(up.iter().filter(|mon| !self.monitor(*mon).elector.participating()).map(Fault::Exited));
-        self.add_network_faults(up.union(members), &mut faults);
-        for mon in up.iter() {
-            let clock = self.monitor(mon).clock;
-            if clock != ClockOffset::ZERO {
-                faults.push(Fault::Clock(mon, clock));
-            }
-        }
-        faults
-    }
-
-    fn add_network_faults(&self, mons: MonSet, faults: &mut Vec<Fault>) {
-        let groups = self.connected_groups(mons);
-        if groups.len() > 1 {
-            faults.push(Fault::Partition(groups.clone()));
-        }
-
-        let pairs: Vec<_> =
-            all_links(self.monitors().len()).filter(|(a, b)| a < b && mons.contains(*a) && mons.contains(*b)).collect();
-        let is_within_group = |a, b| groups.iter().any(|group| group.contains(a) && group.contains(b));
-        let inner_pairs = pairs.iter().copied().filter(|&(a, b)| is_within_group(a, b));
-        let cuts = inner_pairs.clone().filter_map(|(a, b)| self.faulty_link(a, b, |link| link.cut_by.is_some()));
-        let filters = inner_pairs.filter_map(|(a, b)| self.faulty_link(a, b, |link| link.filter.is_some()));
-        faults.extend(cuts.map(Fault::Cut));
-        faults.extend(filters.map(Fault::Filter));
-
-        self.add_loss_faults(&pairs, faults);
-        self.add_latency_faults(&pairs, faults);
-    }
-
-    /// Returns the directions between two monitors that are faulty, if there are any.
-    fn faulty_link(&self, a: MonId, b: MonId, is_faulty: fn(&Link) -> bool) -> Option<HealLink> {
-        match (is_faulty(self.wire().link(a, b)), is_faulty(self.wire().link(b, a))) {
-            (true, both) => Some(HealLink { from: a, to: b, both }),
-            (false, true) => Some(HealLink { from: b, to: a, both: false }),
-            (false, false) => None,
+    let mut faults: Vec<Fault> = members.difference(up).iter().map(Fault::Down).collect();
+    faults.extend(up.iter().filter(|mon| !world.is_running(*mon)).map(Fault::Paused));
+    faults.extend(up.iter().filter(|mon| !world.monitor(*mon).elector.participating()).map(Fault::Exited));
+    add_network_faults(world, up.union(members), &mut faults);
+    for mon in up.iter() {
+        let clock = world.monitor(mon).clock;
+        if clock != ClockOffset::ZERO {
+            faults.push(Fault::Clock(mon, clock));
         }
     }
+    faults
+}
 
-    fn add_loss_faults(&self, pairs: &[(MonId, MonId)], faults: &mut Vec<Fault>) {
-        let wire = self.wire();
-        let common_loss = pairs.iter().map(|(a, b)| wire.link(*a, *b).loss).min().unwrap_or(Share::NONE);
-        if common_loss > Share::NONE {
-            faults.push(Fault::Loss { link: None, share: common_loss });
-        }
-
-        for &(a, b) in pairs {
-            let share = wire.link(a, b).loss;
-            if share > common_loss {
-                faults.push(Fault::Loss { link: Some((a, b)), share });
-            }
-        }
+fn add_network_faults(world: &World, mons: MonSet, faults: &mut Vec<Fault>) {
+    let groups = connected_groups(world, mons);
+    if groups.len() > 1 {
+        faults.push(Fault::Partition(groups.clone()));
     }
 
-    fn add_latency_faults(&self, pairs: &[(MonId, MonId)], faults: &mut Vec<Fault>) {
-        let options = self.monitors().iter().map(|monitor| &monitor.options);
-        let timeouts = options.map(|options| options.mon_election_timeout.min(options.mon_lease));
-        let Some(shortest_timeout) = timeouts.min() else { return };
-        let is_slow = |(_, max_latency): (Span, Span)| max_latency * SLOW_MESSAGE_COUNT >= shortest_timeout;
+    let pairs: Vec<_> =
+        all_links(world.monitors().len()).filter(|(a, b)| a < b && mons.contains(*a) && mons.contains(*b)).collect();
+    let is_within_group = |a, b| groups.iter().any(|group| group.contains(a) && group.contains(b));
+    let inner_pairs = pairs.iter().copied().filter(|&(a, b)| is_within_group(a, b));
+    let cuts = inner_pairs.clone().filter_map(|(a, b)| faulty_link(world, a, b, |link| link.cut_by.is_some()));
+    let filters = inner_pairs.filter_map(|(a, b)| faulty_link(world, a, b, |link| link.filter.is_some()));
+    faults.extend(cuts.map(Fault::Cut));
+    faults.extend(filters.map(Fault::Filter));
 
-        let wire = self.wire();
-        if is_slow(wire.latency) {
-            faults.push(Fault::Latency { link: None, range: wire.latency });
-        }
-        for &(a, b) in pairs {
-            if let Some(range) = wire.link(a, b).latency
-                && is_slow(range)
-            {
-                faults.push(Fault::Latency { link: Some((a, b)), range });
-            }
-        }
+    add_loss_faults(world, &pairs, faults);
+    add_latency_faults(world, &pairs, faults);
+}
+
+/// Returns the directions between two monitors that are faulty, if there are any.
+fn faulty_link(world: &World, a: MonId, b: MonId, is_faulty: fn(&Link) -> bool) -> Option<HealLink> {
+    match (is_faulty(world.wire().link(a, b)), is_faulty(world.wire().link(b, a))) {
+        (true, both) => Some(HealLink { from: a, to: b, both }),
+        (false, true) => Some(HealLink { from: b, to: a, both: false }),
+        (false, false) => None,
+    }
+}
+
+fn add_loss_faults(world: &World, pairs: &[(MonId, MonId)], faults: &mut Vec<Fault>) {
+    let wire = world.wire();
+    let common_loss = pairs.iter().map(|(a, b)| wire.link(*a, *b).loss).min().unwrap_or(Share::NONE);
+    if common_loss > Share::NONE {
+        faults.push(Fault::Loss { link: None, share: common_loss });
     }
 
-    /// Divides `mons` into groups between which every link is cut in both directions.
-    fn connected_groups(&self, mut mons: MonSet) -> Vec<MonSet> {
-        let is_open = |from, to| self.wire().link(from, to).cut_by.is_none();
-        let mut groups = Vec::new();
-        while let Some(first) = mons.first() {
-            let mut group = MonSet::EMPTY;
-            let mut next = Some(first);
-            while let Some(mon) = next {
-                group.insert(mon);
-                mons.remove(mon);
-                next = mons.iter().find(|a| group.iter().any(|b| is_open(*a, b) || is_open(b, *a)));
-            }
-            groups.push(group);
+    for &(a, b) in pairs {
+        let share = wire.link(a, b).loss;
+        if share > common_loss {
+            faults.push(Fault::Loss { link: Some((a, b)), share });
         }
-        groups
     }
+}
 
-    /// Whether the cluster is already in the state that `action` would put it in, or the monitor cannot perform it.
-    pub fn is_redundant(&self, action: &Action) -> bool {
-        let is_participating = |mon: &MonId| self.monitor(*mon).elector.participating();
-        let is_intact = |(from, to)| matches!(self.wire().link(from, to), Link { cut_by: None, filter: None, .. });
-        match action {
-            Action::Kill(mons) | Action::KillHost(mons) | Action::Terminate(mons) => {
-                !mons.iter().any(|mon| self.process(*mon).up)
-            }
-            Action::Pause(mons) => !mons.iter().any(|mon| self.is_running(*mon)),
-            Action::Resume(mons) => mons.iter().all(|mon| self.process(*mon).paused_by.is_none()),
-            Action::QuorumExit(mon) => !self.is_running(*mon) || !is_participating(mon),
-            Action::QuorumEnter(mon) => !self.is_running(*mon) || is_participating(mon),
-            Action::Partition { groups, .. } => self.partition() == groups,
-            Action::Heal(None) => all_links(self.monitors().len()).all(is_intact),
-            _ => false,
+fn add_latency_faults(world: &World, pairs: &[(MonId, MonId)], faults: &mut Vec<Fault>) {
+    let options = world.monitors().iter().map(|monitor| &monitor.options);
+    let timeouts = options.map(|options| options.mon_election_timeout.min(options.mon_lease));
+    let Some(shortest_timeout) = timeouts.min() else { return };
+    let is_slow = |(_, max_latency): (Span, Span)| max_latency * SLOW_MESSAGE_COUNT >= shortest_timeout;
+
+    let wire = world.wire();
+    if is_slow(wire.latency) {
+        faults.push(Fault::Latency { link: None, range: wire.latency });
+    }
+    for &(a, b) in pairs {
+        if let Some(range) = wire.link(a, b).latency
+            && is_slow(range)
+        {
+            faults.push(Fault::Latency { link: Some((a, b)), range });
         }
     }
+}
+
+/// Divides `mons` into groups between which every link is cut in both directions.
+fn connected_groups(world: &World, mut mons: MonSet) -> Vec<MonSet> {
+    let is_open = |from, to| world.wire().link(from, to).cut_by.is_none();
+    let mut groups = Vec::new();
+    while let Some(first) = mons.first() {
+        let mut group = MonSet::EMPTY;
+        let mut next = Some(first);
+        while let Some(mon) = next {
+            group.insert(mon);
+            mons.remove(mon);
+            next = mons.iter().find(|a| group.iter().any(|b| is_open(*a, b) || is_open(b, *a)));
+        }
+        groups.push(group);
+    }
+    groups
 }

@@ -5,7 +5,6 @@
 //! to disturb it, or if a random fault is in force. A victory after two quiet periods means that elections are
 //! repeating. Without `admit_outsider`, the forecast also waits for an ignored monitor to reach the quorum's epoch.
 
-use super::MonSet;
 use super::boundaries::MAX_REPETITION_DISTANCE;
 use super::conclusion::Outcome;
 use super::fault::Fault;
@@ -14,9 +13,10 @@ use super::sync_loops::{has_undecided_sync, sync_loops_evident_at};
 use crate::mon::paxos::Phase as PaxosPhase;
 use crate::mon::{Branch, Kind, MonId, Monitor, Span, State, Strategy, Time, Timer};
 use crate::player::Player;
+use crate::player::episodes::fault::faults_in_force;
 use crate::player::script::Timeline;
 use crate::scenario::{Scenario, Scripted};
-use crate::sim::{Action, Event, EventKind, Trace, World, all_links};
+use crate::sim::{Action, Event, EventKind, MonSet, Trace, World, all_links};
 
 /// The number of simulation steps after which the outcome is left undecided.
 const MAX_STEPS: usize = 600_000;
@@ -66,14 +66,14 @@ pub(crate) fn quiet_period(world: &World) -> Span {
 /// Returns the faults that the coming repetitions of periodic actions leave in force.
 pub(super) fn persistent_faults(run: &Player) -> Vec<Fault> {
     let mut world = run.world.clone();
-    let mut faults = world.faults();
+    let mut faults = faults_in_force(&world);
     for entry in run.script()[run.applied_action_count()..].iter().take(MAX_REPETITION_DISTANCE) {
         if faults.is_empty() {
             break;
         }
         let result = world.act(&entry.action, 0, &mut Trace::off());
         if result.is_ok() {
-            let remaining = world.faults();
+            let remaining = faults_in_force(&world);
             faults.retain(|fault| remaining.contains(fault));
         }
     }
@@ -221,7 +221,7 @@ impl Forecast {
         Self {
             evidence: Evidence { disrupted: empty_sets.clone(), voters: empty_sets, ..Evidence::default() },
             collects_evidence: true,
-            is_random: world.faults().iter().any(Fault::is_random),
+            is_random: faults_in_force(world).iter().any(Fault::is_random),
             step_count: 0,
             max_steps: MAX_STEPS,
             start: world.now(),

@@ -32,7 +32,7 @@ use std::sync::Arc;
 
 use super::phases::Phase;
 use super::{Player, earliest};
-use crate::mon::{MonId, Time, bit_set};
+use crate::mon::Time;
 use crate::scenario::Scripted;
 use crate::sim::Action;
 use analysis::{Analysis, AnalysisJob};
@@ -40,8 +40,6 @@ use conclusion::{Conclusion, Outcome};
 use repair::RepairSearch;
 use rule_blame::Checkpoints;
 use step::Step;
-
-bit_set!(MonSet of MonId);
 
 /// The simulation steps in one slice of work, times the number of monitors. Steps are slower in a large cluster.
 const WORK_PER_SLICE: usize = 75_000;

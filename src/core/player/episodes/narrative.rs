@@ -2,12 +2,11 @@
 
 use std::cmp::Reverse;
 
-use super::MonSet;
 use super::context::{add_context, compare_with_earlier_steps};
 use super::step::{Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind};
 use super::votes::{Obstruction, VoteResult};
 use crate::mon::{Span, Time, Timer};
-use crate::sim::EventId;
+use crate::sim::{EventId, MonSet};
 
 const MAX_LISTED_STEPS: usize = 10;
 /// How often the count of folded rounds is updated at most. Each update keeps a round's votes.

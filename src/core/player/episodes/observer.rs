@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 
-use super::MonSet;
 use super::narrative::MIN_NOTABLE_DELAY;
 use super::reasons::{Trigger, decision, victory_step};
 use super::scores::voter_penalty;
@@ -13,7 +12,7 @@ use crate::mon::{Branch, ElectionRule, Kind, MonId, Monitor, State, Strategy, Ti
 use crate::player::Player;
 use crate::player::phases::reader::PhaseClassifier;
 use crate::player::phases::{PhaseKind, followed_side, is_non_periodic};
-use crate::sim::{Event, EventId, EventKind, Flight, World};
+use crate::sim::{Event, EventId, EventKind, Flight, MonSet, World};
 
 #[derive(Clone, Debug)]
 pub(super) struct Observer {

@@ -1,12 +1,11 @@
 //! Finds why a monitor acted, from the branches that it took and the state of its peers.
 
-use super::MonSet;
 use super::step::{Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, StepKind};
 use super::voters::VoterTracker;
 use super::votes::{Advantage, Obstruction, acked_candidate, advantage, current_proposal, delay_on, obstruction};
 use crate::mon::message::{Body, Probe, ProbeOp};
 use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Strategy, Time, Timer};
-use crate::sim::{Event, EventKind, Flight, Session, Share, Task, World};
+use crate::sim::{Event, EventKind, Flight, MonSet, Session, Share, Task, World};
 use crate::text::Phrase;
 
 /// How far a clock jump, a pause or a slow link must move an event for a step to mention it.

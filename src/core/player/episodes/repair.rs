@@ -4,6 +4,7 @@ use super::fault::Fault;
 use super::forecast::uses_scores;
 use super::search::{FaultSearch, Goal};
 use crate::player::Player;
+use crate::player::episodes::fault::faults_in_force;
 use crate::scenario::Scenario;
 use crate::sim::Action;
 
@@ -27,7 +28,7 @@ impl RepairSearch {
         origin.timeline.entries = Vec::new();
         origin.advance_to(player.now());
 
-        let mut faults = player.world.faults();
+        let mut faults = faults_in_force(&player.world);
         // One action stops the loss on every link.
         let is_loss = |fault: &Fault| matches!(fault, Fault::Loss { .. });
         faults.dedup_by(|a, b| is_loss(a) && is_loss(b));

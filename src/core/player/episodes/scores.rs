@@ -1,12 +1,12 @@
 //! Explains a victory under the connectivity strategy by the scores that the voters compared.
 
-use super::MonSet;
 use super::conclusion::add_to_group;
 use super::forecast::uses_scores;
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{MonId, Monitor, Rank};
 use crate::player::Player;
-use crate::sim::{Action, World};
+use crate::player::episodes::fault::faults_in_force;
+use crate::sim::{Action, MonSet, World};
 
 /// Smaller differences between link scores are rounding errors.
 const MIN_DIFFERENCE: f64 = 1e-12;
@@ -161,6 +161,6 @@ fn was_unreliable(run: &Player, a: MonId, b: MonId) -> bool {
         matches!(action, Action::Filter { .. } | Action::Loss { .. } | Action::Latency { .. })
             && action.monitors().all(|end| end == a || end == b)
     };
-    run.world.faults().iter().any(|fault| fault.separates(a, b))
+    faults_in_force(&run.world).iter().any(|fault| fault.separates(a, b))
         || run.script().iter().any(|entry| degrades_link(&entry.action))
 }

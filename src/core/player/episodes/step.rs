@@ -2,13 +2,12 @@
 
 use std::mem::discriminant;
 
-use super::MonSet;
 use super::scores::Penalty;
 use super::votes::{Advantage, Obstruction, Round};
 use crate::mon::monmap::Site;
 use crate::mon::paxos::Phase as PaxosPhase;
 use crate::mon::{Branch, MonId, Span, State, Strategy, Time, Timer};
-use crate::sim::{Event, EventId, World};
+use crate::sim::{Event, EventId, MonSet, World};
 use crate::text::Phrase;
 
 /// Something that a monitor did, and why. Its facts hold at `event`, whatever happens later.

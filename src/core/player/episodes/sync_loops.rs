@@ -1,10 +1,9 @@
 //! Finds the monitors that keep synchronizing, and so never join the quorum.
 
-use super::MonSet;
 use super::conclusion::add_to_group;
 use super::forecast::longest_timeout;
 use crate::mon::{MonId, State};
-use crate::sim::{EventId, SyncSetback, World};
+use crate::sim::{EventId, MonSet, SyncSetback, World};
 
 /// Returns the monitors that are in a loop of syncs, grouped by its reason.
 pub(crate) fn sync_loops(world: &World) -> Vec<(SyncSetback, MonSet)> {

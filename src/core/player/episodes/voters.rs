@@ -1,10 +1,9 @@
 //! Follows each monitor's latest ack, to explain why it is still without a leader when its timer fires.
 
-use super::MonSet;
 use super::forecast::uses_scores;
 use super::step::PeerStatus;
 use crate::mon::{Kind, MonId};
-use crate::sim::{Event, EventKind, World};
+use crate::sim::{Event, EventKind, MonSet, World};
 
 #[derive(Clone, Copy, Debug)]
 struct LatestAck {

@@ -1,10 +1,9 @@
 //! Accounts for the votes of a round: follows the candidate's proposal to each peer, and the peer's ack back.
 
-use super::MonSet;
 use crate::mon::message::Body;
 use crate::mon::{Branch, Kind, MonId, Span, State, Strategy, Time, Timer};
 use crate::player::Player;
-use crate::sim::{Event, EventId, EventKind, Flight, LinkState, Loss, Session, Share, World};
+use crate::sim::{Event, EventId, EventKind, Flight, LinkState, Loss, MonSet, Session, Share, World};
 
 /// The travel time from which a message's delay needs a reason.
 const MIN_SLOW_FLIGHT: Span = Span::from_secs(1);

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use super::{Phase, PhaseKind};
 use crate::mon::{Kind, MonId, Time};
-use crate::player::episodes::MonSet;
+use crate::sim::MonSet;
 
 /// One step of the simulation: its time, and the id of its first event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -19,6 +19,7 @@ use super::episodes::Episodes;
 use super::episodes::conclusion::Outcome;
 use super::episodes::fault::Fault;
 use crate::mon::{MonId, Span, Time, Timer};
+use crate::player::episodes::fault::faults_in_force;
 use crate::sim::{Trace, World};
 use crate::text::Phrase;
 pub(crate) use burst::is_non_periodic;
@@ -360,7 +361,7 @@ impl Phases {
         // Show no faults before the first episode, because monitors that have yet to start are not faulty.
         let Some(episode) = self.episodes.current(player) else { return focus };
         focus.outcome = episode.outcome();
-        focus.faults = player.world.faults();
+        focus.faults = faults_in_force(&player.world);
 
         if let Some(conclusion) = episode.conclusion
             && let Some(persistent_faults) = &conclusion.persistent_faults

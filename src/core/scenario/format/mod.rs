@@ -11,4 +11,5 @@ pub(crate) mod samples_test;
 pub mod text;
 pub mod usage;
 
+pub use grammar::actions::{action_name, action_phrases};
 pub(super) use grammar::find_field;

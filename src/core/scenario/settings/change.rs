@@ -6,7 +6,7 @@ use crate::mon::release::options::{OPTIONS, Unit};
 use crate::mon::{Edition, ElectionRule, MonId, Options, Rank, Release, Span, Strategy, Time};
 use crate::scenario::format::keywords::MODERN_ACTIONS;
 use crate::scenario::{
-    By, Change, Condition, Every, Origin, Question, ReportedLeader, Scenario, Scripted, Then, limits,
+    By, Change, Condition, Every, Origin, Question, ReportedLeader, Scenario, Scripted, Then, action_name, limits,
 };
 use crate::sim::{Action, Network, Share};
 use crate::text::{Lang, Phrase};
@@ -139,7 +139,7 @@ fn adapt_origin(origin: &mut Origin, remapping: &MonitorRemapping, changes_membe
 
 /// Adapts an action to the new monitors and settings. Returns `None` if it no longer applies.
 fn adapt_action(action: &Action, scenario: &Scenario, remapping: &MonitorRemapping) -> Option<Action> {
-    if scenario.edition != Edition::Modern && MODERN_ACTIONS.contains(&action.name()) {
+    if scenario.edition != Edition::Modern && MODERN_ACTIONS.contains(&action_name(action)) {
         return None;
     }
 

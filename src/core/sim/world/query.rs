@@ -5,10 +5,10 @@ use std::sync::Arc;
 use super::start::CLUSTER_FSID;
 use super::{ArmedTimer, EventDetail, Process, StartupStats};
 use crate::mon::decision::VALUES_MAX;
-use crate::mon::{Addr, Branch, ElectionRule, MonId, MonMap, Monitor, Rank, RulesOff, Span, Time, Timer};
+use crate::mon::{Addr, Branch, ElectionRule, MonId, MonMap, Monitor, Rank, RankSet, RulesOff, Span, Time, Timer};
 use crate::sim::limits::{FLIGHTS_MAX, Limit, MAX_EVENTS};
 use crate::sim::network::{Flight, Wire};
-use crate::sim::{EventId, Property, Task, World};
+use crate::sim::{EventId, MonSet, Property, Task, World};
 
 impl World {
     pub const fn now(&self) -> Time {
@@ -291,6 +291,33 @@ impl World {
             return Some(command);
         }
         process.gave_up_by.filter(|timeout| *timeout > timer.armed_by)
+    }
+
+    /// Returns the pairs of monitors that the current leader reports as unable to reach each other.
+    pub(crate) fn reported_netsplits(&self, now: Time) -> Vec<(MonId, MonId)> {
+        let Some(leader) = self.serving().map(|leader| self.monitor(leader)) else {
+            return Vec::new();
+        };
+
+        let mon_at_rank = |rank| self.owner(leader.monmap.addr(rank)?);
+        let rank_pairs = leader.reported_splits(now);
+        rank_pairs.filter_map(|(a, b)| Some((mon_at_rank(a)?, mon_at_rank(b)?))).collect()
+    }
+
+    /// Returns whether a link is cut in either direction.
+    pub(crate) fn has_cut_between(&self, a: MonId, b: MonId) -> bool {
+        self.wire().link(a, b).cut_by.is_some() || self.wire().link(b, a).cut_by.is_some()
+    }
+
+    /// Returns the monitors in the newest monmap.
+    pub(crate) fn member_set(&self) -> MonSet {
+        let Some(map) = self.newest_map() else { return MonSet::EMPTY };
+        self.members(map).map(|(_, mon)| mon).collect()
+    }
+
+    /// Returns the monitors that have `ranks` in the monmap of `monitor`.
+    pub(crate) fn resolve_ranks(&self, monitor: &Monitor, ranks: RankSet) -> MonSet {
+        ranks.iter().filter_map(|rank| self.owner(monitor.monmap.addr(rank)?)).collect()
     }
 }
 

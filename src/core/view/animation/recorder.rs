@@ -5,15 +5,14 @@ use super::playback::Playback;
 use super::runs::{Runs, Snapshot};
 use super::stage_recorder::{Heading, MARGIN, StageRecorder};
 use crate::mon::Time;
+use crate::text::Line;
 use crate::view::caption::title;
 use crate::view::comparison::labels;
 use crate::view::draw::animation::{AnimatedElement, Animation, Track};
 use crate::view::draw::text_width::{truncated, wrapped};
-use crate::view::draw::{Point, Shape, TextStyle};
-use crate::view::image::Picture;
+use crate::view::draw::{Picture, Point, Shape, TextStyle};
 use crate::view::note;
 use crate::view::real_comparison::simulated_caption_prefix;
-use crate::view::wording::Line;
 
 const NOTE_FONT: TextStyle = TextStyle::new("ink", 16.0);
 const NOTE_LINE_HEIGHT: f32 = 23.0;

@@ -10,13 +10,14 @@ use crate::player::Player;
 use crate::player::phases::Phases;
 use crate::scenario::Scenario;
 use crate::sim::{Event, EventKind};
-use crate::text::Lang;
+use crate::text::{Lang, Line};
+use crate::view::Source;
+use crate::view::episodes::captions;
 use crate::view::recording::{Recording, Replay};
 use crate::view::stage::headline::stage_verdict;
+use crate::view::stage::provenance::Provenance;
 use crate::view::stage::scene::Scene;
 use crate::view::stage::scene_of_player::gather;
-use crate::view::wording::Line;
-use crate::view::{Provenance, Source};
 
 /// What a cluster view shows of one run at one instant.
 #[derive(Clone)]
@@ -74,9 +75,9 @@ impl SimulatedRun {
             Line::default()
         } else if player.note().is_some() {
             // Between notes, there is time to read only a few captions.
-            phases.playback_caption(player, lang)
+            captions::playback_caption(phases, player, lang)
         } else {
-            phases.caption(player, lang)
+            captions::caption(phases, player, lang)
         };
         Snapshot { scene, provenance: Vec::new(), headline, caption }
     }

@@ -8,7 +8,7 @@ use crate::player::{Player, is_mark};
 use crate::scenario::Scenario;
 use crate::scenario::syntax::format_duration;
 use crate::text::{LocalizedText, Phrase};
-use crate::view::image::Picture;
+use crate::view::draw::Picture;
 
 /// The width and height of a slide, in pixels.
 const SLIDE_SIZE: (f32, f32) = (800.0, 450.0);

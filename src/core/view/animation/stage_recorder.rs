@@ -10,7 +10,7 @@ use super::runs::Snapshot;
 use crate::mon::{Kind, Time};
 use crate::player::phases::Focus;
 use crate::scenario::ConceptSet;
-use crate::view::Provenance;
+use crate::text::Line;
 use crate::view::draw::animation::{AnimatedElement, Track};
 use crate::view::draw::text_width::fitted_text;
 use crate::view::draw::{Form, Pen, Point, Shape, TextStyle, glyph};
@@ -22,9 +22,9 @@ use crate::view::stage::layout::{Layout, Rect, StageViewport};
 use crate::view::stage::lease_pulse::{LeasePulse, lease_pulses};
 use crate::view::stage::message_label::MessageLabel;
 use crate::view::stage::partition::queue_label;
+use crate::view::stage::provenance::Provenance;
 use crate::view::stage::reveal::{HIGHLIGHT_MS, reveal_highlights};
 use crate::view::stage::scene::{Scene, TimerScene};
-use crate::view::wording::Line;
 
 /// The minimum time that a message must be on screen to be included. Viewers would not notice a briefer one.
 const MIN_FLIGHT_MS: u32 = 300;

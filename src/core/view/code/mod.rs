@@ -11,12 +11,11 @@ use super::inspect::fields::{FieldChange, Storage, changes, fields};
 use super::inspect::names::Names;
 use super::why::values::EventValues;
 use super::why::{self, Answer, Head, List, Reached};
-use super::wording::Line;
 use crate::mon::{Branch, ElectionRule, MonId};
 use crate::player::Player;
 use crate::scenario::gallery::{Entry, GALLERY};
 use crate::sim::{Event, EventId};
-use crate::text::Lang;
+use crate::text::{Lang, Line};
 use variables::Variables;
 
 /// The variables that are listed even if the decision did not change them.

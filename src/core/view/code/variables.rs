@@ -7,15 +7,13 @@ use crate::mon::message::{Body, ElectionOp, ProbeOp};
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{MonMap, Rank, RankSet, Span};
 use crate::text::decimal;
-use crate::view::why::values::EventValues;
-use crate::view::wording::push_fixed;
+use crate::view::why::scores::format_scores;
+use crate::view::why::values::{EventValues, sender_rank};
 
 const LITERALS: [&str; 7] = ["true", "false", "none", "probing", "electing", "leader", "peon"];
 /// An operator comes before the shorter ones that it contains.
 const OPERATORS: [&str; 11] =
     [" is not ", " is ", " not in ", " in ", " beats ", " == ", " ≠ ", " < ", " ≤ ", " > ", " ≥ "];
-/// Enough decimal places to tell any two total scores apart.
-const MAX_SCORE_DIGITS: u32 = 17;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Value<'a> {
@@ -277,45 +275,4 @@ fn split_comparison(comparison: &str) -> Option<(&str, &'static str, &str)> {
         let (left, right) = comparison.split_once(operator)?;
         Some((left, *operator, right))
     })
-}
-
-/// Returns the rank that the sender of an election message used, which can differ from its rank in either monmap.
-pub(in crate::view) fn sender_rank(event: EventValues<'_>) -> Option<Rank> {
-    let Some(Body::Election(_)) = event.transition.message else { return None };
-    if let Some((_, rank)) = event.recorded("from") {
-        return rank.try_into().ok().map(Rank);
-    }
-
-    let player = event.names.player;
-    let sending_decision = player.decision_of(event.event.cause?)?;
-    player.replay_event(sending_decision.id)?.before.rank
-}
-
-/// Formats scores with as many decimal places as are needed to tell the different ones apart.
-pub(crate) fn format_scores(scores: &[Real]) -> Vec<String> {
-    let digits = (2..MAX_SCORE_DIGITS).find(|digits| stay_distinct(scores, *digits)).unwrap_or(MAX_SCORE_DIGITS);
-    let format = |score: &Real| {
-        let (is_negative, units) = round_score(*score, digits);
-        let mut text = String::from(if is_negative { "-" } else { "" });
-        push_fixed(&mut text, units, digits);
-        text
-    };
-    scores.iter().map(format).collect()
-}
-
-/// Returns whether the scores that differ still do when they are rounded to `digits` decimal places.
-fn stay_distinct(scores: &[Real], digits: u32) -> bool {
-    let are_confused = |a: Real, b: Real| a != b && round_score(a, digits) == round_score(b, digits);
-    !scores.iter().any(|a| scores.iter().any(|b| are_confused(*a, *b)))
-}
-
-/// Returns whether a score is negative, and its magnitude in units of the last of `digits` decimal places.
-fn round_score(score: Real, digits: u32) -> (bool, u64) {
-    const FRACTION_BITS: u32 = 57;
-    const HALF: u128 = 1 << (FRACTION_BITS - 1);
-
-    // Scaling by a power of two is exact, and avoids the size of the standard library's float formatting.
-    let fixed_point = (score.get().abs() * (1_u64 << FRACTION_BITS) as f64) as u64;
-    let units = (u128::from(fixed_point) * 10_u128.pow(digits) + HALF) >> FRACTION_BITS;
-    (score < Real::ZERO, units as u64)
 }

@@ -1,7 +1,7 @@
 //! Encodes a display list as numbers and strings, which `www/workers/painter.js` paints on a canvas.
 
 use super::{Form, HUES, Shape, text_run_style};
-use crate::view::wording::Line;
+use crate::text::Line;
 
 /// Drawing commands for a canvas. `numbers` starts with the width and height in CSS pixels, the device pixel ratio, and
 /// the horizontal range to repaint.

@@ -6,12 +6,15 @@
 pub mod animation;
 pub mod canvas;
 pub mod glyph;
+mod picture;
 pub mod svg;
 pub mod text_width;
 
+pub use picture::Picture;
+
 use std::borrow::Cow;
 
-use super::wording::{Line, Role, Tone};
+use crate::text::{Line, Role, Tone};
 
 pub type Point = (f32, f32);
 

@@ -1,8 +1,7 @@
 //! Renders a display list as SVG. Each shape carries its own presentation attributes, so that any viewer can show it.
 
 use super::{Anchor, Form, HUES, Palette, Shape, text_run_style, unit_vector};
-use crate::text::escape_xml;
-use crate::view::wording::Line;
+use crate::text::{Line, escape_xml};
 
 /// Prints a number with at most two decimals: `12`, `-0.5`, `1.25`.
 pub(crate) fn number(value: f32) -> String {
@@ -248,8 +247,8 @@ fn arc_path([x, y, radius, fraction]: [f32; 4]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::text::{Line, Role};
     use crate::view::draw::{Pen, TextStyle};
-    use crate::view::wording::{Line, Role};
 
     #[test]
     fn numbers_have_no_needless_digits() {

@@ -3,7 +3,7 @@
 //! Character widths are those of a wide common font (DejaVu Sans). The page passes a scale factor for its own font.
 
 use super::{Point, Shape, TextStyle};
-use crate::view::wording::{Line, Role};
+use crate::text::{Line, Role};
 
 /// The text that the page measures to compute its font's scale factor relative to these estimates.
 pub const SAMPLE: &str = "candidate · epoch 9, 1 of 3 votes · decides in 5.0 s";

@@ -2,6 +2,7 @@
 
 use super::{MAX_LISTED_ITEMS, describe_faults, join_sentences, rule_effect};
 use crate::mon::{ElectionRule, MonId, Span, Time};
+use crate::player::episodes::Episode;
 use crate::player::episodes::blame::Blame;
 use crate::player::episodes::conclusion::{
     Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, Outcome, StormCause,
@@ -10,9 +11,8 @@ use crate::player::episodes::fault::Fault;
 use crate::player::episodes::rule_blame::{Improvement, RuleBlame};
 use crate::player::episodes::scores::Penalty;
 use crate::player::episodes::sync_loops::sync_loops;
-use crate::player::episodes::{Episode, MonSet};
 use crate::scenario::rule_names;
-use crate::sim::SyncSetback;
+use crate::sim::{MonSet, SyncSetback};
 use crate::text::{LocalizedText, Phrase};
 use crate::view::inspect::names::{Names, name};
 

@@ -3,10 +3,11 @@
 use std::mem::discriminant;
 
 use super::{MAX_LISTED_ITEMS, NameLookup, abbreviate, join_sentences, list_monitors};
-use crate::player::episodes::MonSet;
 use crate::player::episodes::fault::Fault;
+use crate::sim::MonSet;
 use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::action_text::{format_latency_range, format_loss};
+use crate::view::wording::describe_clock_offset;
 
 /// Returns a sentence for each kind of fault.
 pub(in crate::view) fn describe_faults(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> String {
@@ -73,7 +74,7 @@ fn group_message(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> Local
             message.with("range", format_latency_range(range, lang))
         }
         Fault::Clock(mon, offset) => {
-            Phrase::InForceClock.with("mon", full_name(mon)).with("offset", lang.clock_offset(offset))
+            Phrase::InForceClock.with("mon", full_name(mon)).with("offset", describe_clock_offset(offset, lang))
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The text of episodes. The headline, captions, Why, announcements, exports and the CLI all render it.
 
-mod caption;
+pub mod captions;
 mod conclusion;
 mod faults;
 pub mod row;
@@ -11,17 +11,17 @@ mod votes;
 use serde::Serialize;
 
 use super::inspect::names::Names;
-use super::wording::Line;
 use crate::mon::{ElectionRule, MonId, RankSet, Time};
 use crate::player::Player;
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::votes::VoteResult;
-use crate::player::episodes::{Episode, Episodes, MonSet};
-use crate::sim::EventId;
-use crate::text::{Lang, LocalizedText, Phrase};
+use crate::player::episodes::{Episode, Episodes};
+use crate::sim::{EventId, MonSet};
+use crate::text::{Lang, Line, LocalizedText, Phrase};
 pub use conclusion::ConclusionText;
 pub(super) use faults::describe_faults;
-pub use votes::VoteRow;
+pub use title::repair_label;
+pub use votes::{VoteRow, round_title, vote_rows};
 
 /// The maximum number of monitors, links or actions that a sentence lists.
 const MAX_LISTED_ITEMS: usize = 5;
@@ -47,29 +47,27 @@ pub struct StepText {
     pub votes: Vec<VoteRow>,
 }
 
-impl Episode<'_> {
-    pub fn text(&self, player: &Player, lang: Lang) -> EpisodeText {
+impl EpisodeText {
+    pub fn new(episode: &Episode<'_>, player: &Player, lang: Lang) -> Self {
         let names = Names { player, lang };
         let mut recap = steps::Recap::default();
-        let steps = self.steps().map(|step| {
+        let steps = episode.steps().map(|step| {
             let votes = match &step.round {
-                Some(round) if step.explains_votes => round.rows(player, lang),
+                Some(round) if step.explains_votes => vote_rows(round, player, lang),
                 _ => Vec::new(),
             };
             let text = names.step_sentences(step, &votes, &mut recap).line(lang);
-            StepText { event: step.event, at: step.at, moment: self.moment_of(step), text, votes }
+            StepText { event: step.event, at: step.at, moment: episode.moment_of(step), text, votes }
         });
 
-        EpisodeText {
-            start: self.start,
-            title: names.episode_title(self),
+        Self {
+            start: episode.start,
+            title: names.episode_title(episode),
             steps: steps.collect(),
-            conclusion: self.conclusion.map(|conclusion| names.conclusion_text(self, conclusion)),
+            conclusion: episode.conclusion.map(|conclusion| names.conclusion_text(episode, conclusion)),
         }
     }
-}
 
-impl EpisodeText {
     /// Returns the action and its result in one line.
     pub fn summary(&self, lang: Lang) -> String {
         match self.conclusion.as_ref().and_then(|conclusion| conclusion.label.as_ref()) {
@@ -118,16 +116,14 @@ struct VoteView {
     text: String,
 }
 
-impl Episodes {
-    /// Returns the episodes that have begun, for the JavaScript API.
-    pub fn views(&self, player: &Player, lang: Lang) -> Vec<EpisodeView> {
-        self.started(player).map(|episode| EpisodeView::new(&episode, player, lang)).collect()
-    }
+/// Returns the episodes that have begun, for the JavaScript API.
+pub fn episode_views(episodes: &Episodes, player: &Player, lang: Lang) -> Vec<EpisodeView> {
+    episodes.started(player).map(|episode| EpisodeView::new(&episode, player, lang)).collect()
 }
 
 impl EpisodeView {
     fn new(episode: &Episode<'_>, player: &Player, lang: Lang) -> Self {
-        let text = episode.text(player, lang);
+        let text = EpisodeText::new(&episode, player, lang);
         let quorum = episode.conclusion.and_then(|conclusion| conclusion.quorum());
         Self {
             from_ms: clamped_ms(episode.start, player),

@@ -28,37 +28,35 @@ pub struct EpisodeChip {
     pub label: String,
 }
 
-impl Episodes {
-    pub fn row(&self, player: &Player, has_notes: bool, lang: Lang) -> Vec<EpisodeChip> {
-        let names = Names { player, lang };
-        let chip = |at, kind, label: LocalizedText| EpisodeChip { at, kind, label: label.text(lang) };
+pub fn episode_chips(episodes: &Episodes, player: &Player, has_notes: bool, lang: Lang) -> Vec<EpisodeChip> {
+    let names = Names { player, lang };
+    let chip = |at, kind, label: LocalizedText| EpisodeChip { at, kind, label: label.text(lang) };
 
-        let recent = self.started(player).rev().take(RECENT_EPISODES + 1).rev();
-        let mut chips: Vec<_> =
-            recent.map(|episode| chip(episode.start, ChipKind::Past, names.chip_label(&episode))).collect();
-        if let Some(current) = chips.last_mut() {
-            current.kind = ChipKind::Current;
-        }
-        let omits_episodes = self.started(player).len() > chips.len();
-        if omits_episodes {
-            chips.insert(0, chip(Time::ZERO, ChipKind::Past, Phrase::EpisodeStart.into()));
-        }
-
-        for (actions, is_periodic) in self.scheduled(player).take(MAX_SCHEDULED) {
-            let at = actions[0].at;
-            let label = names.actions_label(at, actions, is_periodic);
-            chips.push(chip(at, ChipKind::Scheduled, Phrase::EpisodeChipScheduled.with("episode", label)));
-        }
-
-        if has_notes {
-            for at in player.steps() {
-                let label = Phrase::EpisodeChipNote.with("at", lang.span_whole(at.since(Time::ZERO)));
-                let index = chips.partition_point(|chip| chip.at <= at);
-                chips.insert(index, chip(at, ChipKind::Note, label));
-            }
-        }
-        chips
+    let recent = episodes.started(player).rev().take(RECENT_EPISODES + 1).rev();
+    let mut chips: Vec<_> =
+        recent.map(|episode| chip(episode.start, ChipKind::Past, names.chip_label(&episode))).collect();
+    if let Some(current) = chips.last_mut() {
+        current.kind = ChipKind::Current;
     }
+    let omits_episodes = episodes.started(player).len() > chips.len();
+    if omits_episodes {
+        chips.insert(0, chip(Time::ZERO, ChipKind::Past, Phrase::EpisodeStart.into()));
+    }
+
+    for (actions, is_periodic) in episodes.scheduled(player).take(MAX_SCHEDULED) {
+        let at = actions[0].at;
+        let label = names.actions_label(at, actions, is_periodic);
+        chips.push(chip(at, ChipKind::Scheduled, Phrase::EpisodeChipScheduled.with("episode", label)));
+    }
+
+    if has_notes {
+        for at in player.steps() {
+            let label = Phrase::EpisodeChipNote.with("at", lang.span_whole(at.since(Time::ZERO)));
+            let index = chips.partition_point(|chip| chip.at <= at);
+            chips.insert(index, chip(at, ChipKind::Note, label));
+        }
+    }
+    chips
 }
 
 impl Names<'_> {

@@ -3,13 +3,14 @@
 use super::votes::{VoteRow, advantage_phrase, obstruction_phrase};
 use super::{join_sentences, rule_effect};
 use crate::mon::{ElectionRule, MonId, RulesOff, Span, Strategy, Time, Timer};
-use crate::player::episodes::MonSet;
 use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
 };
 use crate::player::episodes::votes::{Advantage, Round, VoteResult};
+use crate::sim::MonSet;
 use crate::text::{LocalizedText, Phrase};
 use crate::view::inspect::names::Names;
+use crate::view::wording::branch_texts;
 
 /// How long after a proposal a step can still describe the wait as beginning.
 const MAX_NEW_ROUND_AGE: Span = Span::from_secs(1);
@@ -158,7 +159,7 @@ impl Names<'_> {
                 phrase.with("span", lang.span_fine(wait))
             }
             StepKind::Decided(Decision::Abort(branch)) => {
-                phrase.with("branch", branch.id()).with("rule", lang.branch(branch).sentence)
+                phrase.with("branch", branch.id()).with("rule", branch_texts(branch, lang).sentence)
             }
             _ => phrase.into(),
         }

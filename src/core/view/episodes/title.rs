@@ -69,20 +69,18 @@ impl Names<'_> {
     }
 }
 
-impl Episodes {
-    /// Describes the repair as a command, such as "Heal a–b; restart mon.c".
-    pub fn repair_label(&self, player: &Player, lang: Lang) -> Option<String> {
-        let mut actions = self.repair(player).to_vec();
-        actions.dedup_by(|next, previous| merge(previous, next));
+/// Describes the repair as a command, such as "Heal a–b; restart mon.c".
+pub fn repair_label(episodes: &Episodes, player: &Player, lang: Lang) -> Option<String> {
+    let mut actions = episodes.repair(player).to_vec();
+    actions.dedup_by(|next, previous| merge(previous, next));
 
-        let names = Names { player, lang };
-        let commands = actions.iter().map(|action| match action {
-            Action::Loss { .. } => lang.owned(Phrase::EpisodeStopLoss),
-            Action::Latency { .. } => Phrase::EpisodeSet.with("setting", names.command(action)).text(lang),
-            _ => names.command(action),
-        });
-        names.join(commands.collect()).map(|label| capitalize(label, lang))
-    }
+    let names = Names { player, lang };
+    let commands = actions.iter().map(|action| match action {
+        Action::Loss { .. } => lang.owned(Phrase::EpisodeStopLoss),
+        Action::Latency { .. } => Phrase::EpisodeSet.with("setting", names.command(action)).text(lang),
+        _ => names.command(action),
+    });
+    names.join(commands.collect()).map(|label| capitalize(label, lang))
 }
 
 /// Adds the monitors of `next` to `action` if both do the same to different monitors. Returns whether it did.

@@ -4,9 +4,8 @@ use super::join_sentences;
 use super::steps::Recap;
 use crate::mon::{Kind, MonId, Time};
 use crate::player::Player;
-use crate::player::episodes::MonSet;
 use crate::player::episodes::votes::{Advantage, Obstruction, Round, VoteResult};
-use crate::sim::EventId;
+use crate::sim::{EventId, MonSet};
 use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::inspect::names::{Names, name};
 
@@ -24,29 +23,27 @@ pub struct VoteRow {
     pub sentence: String,
 }
 
-impl Round {
-    /// Groups the votes by result: first those that were counted, and last those of absent monitors.
-    pub fn rows(&self, player: &Player, lang: Lang) -> Vec<VoteRow> {
-        let names = Names { player, lang };
-        let order = |result: VoteResult| (result != VoteResult::Counted, result.is_visible(), result.is_absence());
+/// Groups the votes by result: first those that were counted, and last those of absent monitors.
+pub fn vote_rows(round: &Round, player: &Player, lang: Lang) -> Vec<VoteRow> {
+    let names = Names { player, lang };
+    let order = |result: VoteResult| (result != VoteResult::Counted, result.is_visible(), result.is_absence());
 
-        let mut rows: Vec<VoteRow> = Vec::new();
-        for vote in &self.votes {
-            if let Some(row) = rows.iter_mut().find(|row| row.result == vote.result) {
-                row.event = row.event.max(vote.event);
-            } else {
-                let index = rows.partition_point(|row| order(row.result) <= order(vote.result));
-                rows.insert(index, names.vote_row(self, vote.result, vote.event));
-            }
+    let mut rows: Vec<VoteRow> = Vec::new();
+    for vote in &round.votes {
+        if let Some(row) = rows.iter_mut().find(|row| row.result == vote.result) {
+            row.event = row.event.max(vote.event);
+        } else {
+            let index = rows.partition_point(|row| order(row.result) <= order(vote.result));
+            rows.insert(index, names.vote_row(round, vote.result, vote.event));
         }
-        rows
     }
+    rows
+}
 
-    /// Returns a heading for the rows.
-    pub fn title(&self, player: &Player, lang: Lang) -> String {
-        let candidate = Names { player, lang }.mon(self.candidate);
-        Phrase::VotesTitle.with("mon", candidate).with("epoch", u64::from(self.epoch)).text(lang)
-    }
+/// Returns a heading for the rows.
+pub fn round_title(round: &Round, player: &Player, lang: Lang) -> String {
+    let candidate = Names { player, lang }.mon(round.candidate);
+    Phrase::VotesTitle.with("mon", candidate).with("epoch", u64::from(round.epoch)).text(lang)
 }
 
 impl Names<'_> {

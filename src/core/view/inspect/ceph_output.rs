@@ -15,8 +15,7 @@ use crate::mon::{Edition, MonId, Monitor, Rank, Span, State};
 use crate::player::Player;
 use crate::scenario::syntax::{Field, Number, Value};
 use crate::sim::Skew;
-use crate::view::stage::scene_of_player::reported_netsplits;
-use crate::view::wording::push_fixed;
+use crate::text::push_fixed;
 
 /// A Ceph status command whose output can be simulated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -315,7 +314,8 @@ impl<'a> StatusPrinter<'a> {
             let (first, second) = (name(self.player, first), name(self.player, second));
             format!("Netsplit detected between mon.{} and mon.{}", first.min(second), first.max(second))
         };
-        let details: Vec<String> = reported_netsplits(self.player).into_iter().map(format_detail).collect();
+        let details: Vec<String> =
+            self.player.world().reported_netsplits(self.player.now()).into_iter().map(format_detail).collect();
         if details.is_empty() {
             return None;
         }

@@ -4,8 +4,8 @@ use super::names::{Names, name};
 use crate::mon::elector::AnyElector;
 use crate::mon::paxos::Phase;
 use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
-use crate::text::{Lang, LocalizedText, Phrase, decimal};
-use crate::view::wording::{Line, Role, hundredths, thousandths};
+use crate::text::{Lang, Line, LocalizedText, Phrase, Role, decimal, hundredths, thousandths};
+use crate::view::wording::{describe_clock_offset, state_name};
 
 /// Where a monitor keeps a piece of its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,8 +75,8 @@ impl Value {
         match self {
             Self::Literal(text) => text.clone(),
             Self::Message(message) => message.text(lang),
-            Self::State(state) => lang.state(*state).to_owned(),
-            Self::Clock(offset) => lang.clock_offset(*offset),
+            Self::State(state) => state_name(*state, lang).to_owned(),
+            Self::Clock(offset) => describe_clock_offset(*offset, lang),
         }
     }
 }

@@ -3,11 +3,10 @@
 use crate::mon::Time;
 use crate::player::Player;
 use crate::sim::{Event, EventKind, Flight, Session};
-use crate::text::{Lang, Phrase};
-use crate::view::draw::glyph;
-use crate::view::draw::glyph::Glyph;
+use crate::text::{Lang, Line, Phrase};
+use crate::view::draw::glyph::{self, Glyph};
 use crate::view::log;
-use crate::view::wording::Line;
+use crate::view::wording::kind_name;
 
 /// The details shown for a selected message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -97,7 +96,7 @@ fn message_label(flight: &Flight, lang: Lang) -> String {
         Some(_) => Phrase::LogMessage,
         None => Phrase::LogMessageAlone,
     };
-    phrase.with("kind", lang.kind(kind)).with("epoch", u64::from(epoch.unwrap_or_default())).text(lang)
+    phrase.with("kind", kind_name(kind, lang)).with("epoch", u64::from(epoch.unwrap_or_default())).text(lang)
 }
 
 /// Returns a message's epoch, if the label for its kind has one.

@@ -6,15 +6,14 @@ pub mod flight;
 pub(super) mod mon_down;
 pub mod names;
 
-use super::draw::glyph;
-use super::draw::glyph::Glyph;
+use super::draw::glyph::{self, Glyph};
 use super::log::is_essential;
-use super::wording::{Line, Role, Tone, hundredths};
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, State, Strategy, Time, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventId, EventKind, Flight};
-use crate::text::{Lang, Phrase, decimal};
+use crate::text::{Lang, Line, Phrase, Role, Tone, decimal, hundredths};
+use crate::view::wording::{kind_name, state_name, to_ten_thousandths};
 use fields::{Storage, TrackedField, timer_name};
 use flight::shown_epoch;
 use names::Names;
@@ -180,7 +179,7 @@ impl Inspector<'_> {
         let state = if self.monitor.elector.electing_me() && self.monitor.state == State::Electing {
             self.lang.text(Phrase::StateCandidate)
         } else {
-            self.lang.state(self.monitor.state)
+            state_name(self.monitor.state, self.lang)
         };
         Phrase::InspectAbout
             .with("rank", self.rank_label())
@@ -387,7 +386,7 @@ impl Inspector<'_> {
             if is_outgoing { (Phrase::InspectGoing, flight.to) } else { (Phrase::InspectComing, flight.message.from) };
         let epoch = shown_epoch(flight).map_or_else(String::new, |epoch| decimal(epoch.into()));
         let text = phrase
-            .with("kind", self.lang.kind(kind))
+            .with("kind", kind_name(kind, self.lang))
             .with("epoch", &epoch)
             .with("mon", self.names.mon(peer))
             .text(self.lang);
@@ -445,10 +444,6 @@ fn flight_sort_key(flight: &Flight, mon: MonId) -> u64 {
 
     let direction = if flight.to == mon { 0 } else { OUTGOING };
     direction | flight.due.map_or(HELD, Time::as_micros)
-}
-
-pub(super) fn to_ten_thousandths(billionths: i64) -> u32 {
-    ((billionths.max(0) + 50_000) / 100_000) as u32
 }
 
 /// Returns the monitor to inspect by default: the leader, or else the running monitor with the lowest rank.

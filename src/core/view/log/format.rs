@@ -5,11 +5,11 @@ use crate::mon::{Branch, Kind, MonId, State};
 use crate::player::Player;
 use crate::scenario::By;
 use crate::sim::{Event, EventId, EventKind, Loss, MonSpec};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase, Role, thousandths};
 use crate::view::action_text::{ActionForm, describe_action};
 use crate::view::draw::glyph::{self, Glyph, Paint};
 use crate::view::inspect::names::{Names, name};
-use crate::view::wording::{Line, Role, thousandths};
+use crate::view::wording::{kind_name, outcome_template, state_name, timer_phrase};
 
 /// One event, formatted for the Log panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -111,7 +111,7 @@ pub(crate) fn message(lang: Lang, event: &Event) -> String {
     };
     let shows_epoch = glyph::shows_epoch(kind) && event.message_epoch > 0;
     let phrase = if shows_epoch { Phrase::LogMessage } else { Phrase::LogMessageAlone };
-    phrase.with("kind", lang.kind(kind)).with("epoch", u64::from(event.message_epoch)).text(lang)
+    phrase.with("kind", kind_name(kind, lang)).with("epoch", u64::from(event.message_epoch)).text(lang)
 }
 
 pub(crate) fn icon(event: &Event) -> Option<Glyph> {
@@ -223,7 +223,7 @@ impl EventFormatter<'_> {
             Some(arming_event) => self.lang.span_whole(self.event.at.since(arming_event.at)),
             None => String::new(),
         };
-        self.lang.timer(timer).with("length", &timeout).line(self.lang)
+        timer_phrase(timer).with("length", &timeout).line(self.lang)
     }
 
     fn describe_violation(&self) -> Line {
@@ -250,8 +250,8 @@ impl EventFormatter<'_> {
             return self.lang.owned(Phrase::OutcomeNotParticipating);
         }
 
-        let state = self.lang.state(self.event.state_before);
-        Phrase::verbatim(self.lang.outcome_template(branch)).with("state", state).text(self.lang)
+        let state = state_name(self.event.state_before, self.lang);
+        Phrase::verbatim(outcome_template(branch, self.lang)).with("state", state).text(self.lang)
     }
 
     /// Whether `branch` called an election that did not start, because the monitor is not participating.

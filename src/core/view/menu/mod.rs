@@ -12,11 +12,12 @@ use super::inspect::flight;
 use super::inspect::names::name;
 use super::stage::label::state_line;
 use super::stage::scene_of_player::mon_scene;
-use super::wording::{Line, Role};
 use crate::mon::{ClockOffset, MonId, Monitor, Span, Strategy};
 use crate::player::Player;
+use crate::scenario::action_phrases;
 use crate::sim::{Action, Flight, HealLink, How, MessageOp, MessageRef, Session, Share, Starts};
-use crate::text::{Lang, LocalizedText, Phrase};
+use crate::text::{Lang, Line, LocalizedText, Phrase, Role};
+use crate::view::wording::signed_clock_offset;
 
 const DELAY_PRESETS: [Span; 3] = [Span::from_ms(100), Span::from_secs(1), Span::from_secs(10)];
 
@@ -93,7 +94,7 @@ fn untitled_group(items: Vec<Item>) -> Group {
 }
 
 fn menu_phrase(action: &Action) -> Phrase {
-    let [_past_tense, _command, menu_label] = action.phrases();
+    let [_past_tense, _command, menu_label] = action_phrases(action);
     menu_label
 }
 
@@ -355,7 +356,7 @@ impl MenuBuilder<'_> {
 
     fn clock_group(&self, monitor: &Monitor) -> Group {
         self.radio_group(monitor.clock, &CLOCK_OFFSET_PRESETS, |offset| {
-            (self.lang.signed_clock_offset(offset), Action::Clock { mon: monitor.id, offset })
+            (signed_clock_offset(offset, self.lang), Action::Clock { mon: monitor.id, offset })
         })
     }
 

@@ -5,11 +5,11 @@ use super::choice::Choice;
 use super::search::{Case, Decision};
 use crate::mon::Branch::*;
 use crate::player::Player;
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Phrase, Role};
 use crate::view::episodes::join_sentences;
 use crate::view::inspect::names::Names;
 use crate::view::why::values::EventValues;
-use crate::view::wording::Role;
+use crate::view::wording::branch_texts;
 
 /// Returns the Code tab's stories of only those branches that decided the answer.
 pub(super) fn explain(question: &AskedQuestion, player: &Player, lang: Lang) -> String {
@@ -27,7 +27,7 @@ pub(super) fn explain(question: &AskedQuestion, player: &Player, lang: Lang) -> 
             // The monitor is a candidate only because of this very proposal.
             Propose6c if rule.branches.contains(&Propose5a) => continue,
             Propose7a if rule.answer == Choice::ElectThenAck => lang.template(Phrase::PracticeThenAck),
-            _ => lang.branch(branch).story,
+            _ => branch_texts(branch, lang).story,
         };
         let step = transition.steps.iter().find(|step| step.branch == branch);
         sentences.push(values.fill(template, step, Role::Plain).text());

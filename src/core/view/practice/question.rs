@@ -7,15 +7,14 @@ use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Branch, Kind, MonId, Monitor, Rank, RankSet, State, Strategy};
 use crate::player::Player;
 use crate::sim::{Event, EventDetail};
-use crate::text::{Lang, LocalizedText, Phrase};
-use crate::view::code::variables::{format_scores, sender_rank};
+use crate::text::{Lang, Line, LocalizedText, Phrase, push_fixed};
 use crate::view::code::{CodeFunction, Listings};
 use crate::view::episodes::join_sentences;
 use crate::view::inspect::fields::{FieldChange, fields};
 use crate::view::inspect::names::Names;
-use crate::view::why::values::EventValues;
+use crate::view::why::scores::format_scores;
+use crate::view::why::values::{EventValues, sender_rank};
 use crate::view::why::{self, Head};
-use crate::view::wording::{Line, push_fixed};
 
 /// A larger set of monitors is given by its size, so that the state fits beside the choices.
 const MAX_NAMES: usize = 7;

@@ -16,7 +16,8 @@ use std::cmp::Reverse;
 
 use serde::{Deserialize, Serialize};
 
-use super::source::{EventRow, EvidenceLevel, QuotedLine, window_around_now};
+use super::source::{EventRow, QuotedLine, window_around_now};
+use super::stage::provenance::EvidenceLevel;
 use super::timeline::WallClock;
 use crate::experiment::real_run::RealRun;
 use crate::mon::{MonId, State, Time};

@@ -5,7 +5,7 @@ use super::{Monitor, Period, Recording, Status};
 use crate::experiment::real_run::{RealEvent, RealRun, RealState};
 use crate::mon::{MonId, Rank, RankSet, State, Time};
 use crate::scenario::Scenario;
-use crate::view::EvidenceLevel;
+use crate::view::stage::provenance::EvidenceLevel;
 use crate::view::stage::scene::Scene;
 
 impl Recording {

@@ -7,10 +7,11 @@ use crate::experiment::real_run::RealEvent;
 use crate::mon::{MonId, Time};
 use crate::player::Clock;
 use crate::text::{Lang, Phrase};
+use crate::view::stage::provenance::Provenance;
 use crate::view::stage::scene::Scene;
 use crate::view::timeline::{Facts, Landmark, Notes, SUB, Scale, ZOOM_ONE};
 use crate::view::verdict::Verdict;
-use crate::view::{Direction, EventRow, Provenance, SkipUnit, Source};
+use crate::view::{Direction, EventRow, SkipUnit, Source};
 
 /// How fast the playhead moves at 1× speed. The timeline compresses quiet periods, so a short outage plays in real
 /// time, while a quiet hour takes four seconds.

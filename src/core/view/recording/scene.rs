@@ -7,9 +7,9 @@ use crate::mon::{MonId, Rank, Span, State, Time};
 use crate::player::phases::finding_mark::MarkSymbol;
 use crate::sim::EventId;
 use crate::view::stage::overlay::MonitorOverlay;
+use crate::view::stage::provenance::{EvidenceLevel, Provenance};
 use crate::view::stage::scene::{MonScene, Scene};
 use crate::view::timeline::{Annotations, Facts, Folding, LaneAnnotations, Step};
-use crate::view::{EvidenceLevel, Provenance};
 
 /// The assumed duration of a real election. The timeline draws this duration as wide as one message's latency in a
 /// simulation.

@@ -2,11 +2,11 @@
 
 use super::{Monitor, Origin, QuorumStatus, Recording, Status};
 use crate::mon::{MonId, State, Time};
-use crate::text::{Lang, LocalizedText, Phrase};
-use crate::view::EvidenceLevel;
+use crate::text::{Lang, Line, LocalizedText, Phrase, Tone};
+use crate::view::stage::provenance::EvidenceLevel;
 use crate::view::stage::scene::{MonScene, Scene};
 use crate::view::verdict::{Verdict, lacks_majority, outage_duration_line, quorum_line};
-use crate::view::wording::{Line, Tone};
+use crate::view::wording::state_name;
 
 /// The heading under which the verdict lists a monitor.
 #[derive(PartialEq)]
@@ -97,7 +97,7 @@ impl Recording {
 
         let describe_state = |(label, mons): (StateLabel, Vec<&MonScene>)| {
             let state_name = match label {
-                StateLabel::Ceph(state) => lang.state(state),
+                StateLabel::Ceph(state) => state_name(state, lang),
                 StateLabel::Other(phrase) => lang.text(phrase),
             };
             Phrase::RecordedInState

@@ -5,11 +5,10 @@ use super::rows::{DeliveryOutcome, GapEnd, Message, MessageFamily, MonitorSet, R
 use crate::mon::{Kind, MonId, Span, Time, Timer};
 use crate::scenario::rules_off_notice;
 use crate::sim::Action;
-use crate::text::{Lang, Phrase};
-use crate::view::action_text;
-use crate::view::action_text::ActionForm;
+use crate::text::{Lang, Line, Phrase, Role, thousandths};
+use crate::view::action_text::{self, ActionForm};
 use crate::view::draw::glyph;
-use crate::view::wording::{Line, Role, thousandths};
+use crate::view::wording::kind_name;
 
 /// The maximum number of monitors to list by name. Above this limit, only their count is shown.
 const MAX_LISTED_NAMES: usize = 5;
@@ -55,7 +54,7 @@ impl<'a> Labels<'a> {
 
     /// Returns a message's label, such as `propose 5`, or `29 × ack 5` for merged acks.
     pub(crate) fn message_text(self, message: &Message) -> String {
-        let kind = self.lang.kind(message.kind);
+        let kind = kind_name(message.kind, self.lang);
         let has_epoch = glyph::shows_epoch(message.kind) && message.epoch > 0;
         let text = if has_epoch { format!("{kind} {}", message.epoch) } else { kind.to_owned() };
         if message.is_merged() { format!("{} × {text}", message.transfers.len()) } else { text }
@@ -70,9 +69,9 @@ impl<'a> Labels<'a> {
                 let phrase = phrase.with("mon", self.full_name(*monitor)).with("timer", timer_name(*timer));
                 phrase.with("missing", self.name_list(missing_voters))
             }
-            GapEnd::Arrival(monitor, kind) => {
-                Phrase::SequenceGapArrival.with("mon", self.full_name(*monitor)).with("kind", self.lang.kind(*kind))
-            }
+            GapEnd::Arrival(monitor, kind) => Phrase::SequenceGapArrival
+                .with("mon", self.full_name(*monitor))
+                .with("kind", kind_name(*kind, self.lang)),
             GapEnd::Other => Phrase::SequenceGapOther.into(),
         };
 
@@ -109,7 +108,8 @@ impl<'a> Labels<'a> {
             (Kind::ProbeReply, 2..) => Phrase::SequenceReplies,
             _ => Phrase::SequenceCount,
         };
-        let mut text = phrase.with("count", outcomes.len() as u64).with("kind", self.lang.kind(kind)).text(self.lang);
+        let mut text =
+            phrase.with("count", outcomes.len() as u64).with("kind", kind_name(kind, self.lang)).text(self.lang);
 
         for (outcome, phrase) in [
             (DeliveryOutcome::Lost, Phrase::SequenceLostCount),

@@ -8,11 +8,9 @@ use super::messages::{ArrowPainter, outcome_mark};
 use super::rows::{DeliveryOutcome, MessageFamily, MonitorSet, Row, RowContent, Sequence, SequenceTarget};
 use crate::mon::{Kind, MonId, State, Time};
 use crate::sim::Action;
-use crate::text::{Lang, Phrase, escape_xml};
+use crate::text::{Lang, Line, Phrase, Role, Tone, escape_xml};
 use crate::view::draw::text_width::{text_width, truncate_start, wrapped};
-use crate::view::draw::{Anchor, Form, Palette, Pen, Shape, TextStyle, glyph, svg};
-use crate::view::image::Picture;
-use crate::view::wording::{Line, Role, Tone};
+use crate::view::draw::{Anchor, Form, Palette, Pen, Picture, Shape, TextStyle, glyph, svg};
 
 const MIN_WIDTH: f32 = 300.0;
 /// The minimum diagram width at which times and phase names are shown.

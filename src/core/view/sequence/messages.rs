@@ -6,10 +6,10 @@ use super::labels::Labels;
 use super::lanes::Lanes;
 use super::rows::{DeliveryOutcome, Message, Transfer, Votes};
 use crate::mon::Kind;
+use crate::text::Line;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle, glyph};
-use crate::view::wording::Line;
 
 /// An arrowhead that points to the right, with its tip at the origin.
 const ARROWHEAD_PATH: &str = "M0 0L-8-4V4Z";

@@ -6,8 +6,7 @@ use crate::mon::{MonId, Monitor, RulesOff, State, Strategy, Time};
 use crate::player::Player;
 use crate::sim::World;
 use crate::sim::limits::Limit;
-use crate::text::{Lang, LocalizedText, Phrase};
-use crate::view::wording::Line;
+use crate::text::{Lang, Line, LocalizedText, Phrase};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Annotations {

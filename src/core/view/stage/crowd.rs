@@ -5,10 +5,9 @@ use super::layout::{Layout, Rect};
 use super::scene::MonScene;
 use crate::mon::{MonId, State};
 use crate::scenario::Concept;
-use crate::text::Phrase;
+use crate::text::{Line, Phrase};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Shape, TextStyle};
-use crate::view::wording::Line;
 
 /// The smallest distance, in pixels, from the center to the monitors' edges at which the vote bar fits between them.
 const MIN_FREE_RADIUS_FOR_VOTE_BAR: f32 = 64.0;

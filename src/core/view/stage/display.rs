@@ -13,11 +13,10 @@ use super::regions::{group_outlines, quorum_regions};
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
 use crate::scenario::{Concept, ConceptSet};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase};
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Pen, Point, Shape, TextStyle, glyph};
 use crate::view::vector::vector_length;
-use crate::view::wording::Line;
 
 /// The static shapes of the cluster view, grouped into layers from back to front.
 #[derive(Clone, Debug, Default, PartialEq)]

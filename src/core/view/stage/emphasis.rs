@@ -6,8 +6,6 @@ use crate::mon::Kind;
 use crate::player::Player;
 use crate::player::phases::{Focus, PhaseKind, Phases};
 use crate::view::draw::{Pen, glyph};
-use crate::view::image::{ImageOptions, Picture, Window, render_scene};
-use crate::view::phase_bar::PhaseBar;
 
 const DIMMED_OPACITY: f32 = 0.28;
 
@@ -72,14 +70,4 @@ impl Scene {
     pub fn with_focus(player: &Player) -> Self {
         Self { focus: Phases::analyzed(player).focus(player), ..gather(player) }
     }
-}
-
-/// Renders an image of the current instant. Its time axis is the phase bar, unless the options select a different
-/// scale or range.
-pub fn picture_with_phases(player: &Player, phases: &Phases, image_options: &ImageOptions) -> Picture {
-    let phase_bar = (image_options.window == Window::default()).then(|| PhaseBar::new(player, phases));
-    let caption = phases.caption(player, image_options.lang).text();
-
-    let scene = Scene { focus: phases.focus(player), ..gather(player) };
-    render_scene(player, &scene, phase_bar.as_ref(), &caption, image_options)
 }

@@ -6,9 +6,8 @@ use super::layout::Layout;
 use super::scene::Scene;
 use crate::mon::MonId;
 use crate::player::phases::finding_mark::{FindingMark, MarkSymbol};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase, Role, Tone};
 use crate::view::draw::{Pen, Point, Shape};
-use crate::view::wording::{Line, Role, Tone};
 
 /// The maximum number of findings listed in a label. The last line also shows how many were omitted.
 const MAX_FINDING_LINES: usize = 2;

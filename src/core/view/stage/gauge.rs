@@ -3,8 +3,8 @@
 use super::layout::LabelPosition;
 use super::overlay::{LeaseStatus, PaxosVersions};
 use crate::mon::{Span, Time};
+use crate::text::Line;
 use crate::view::draw::{Anchor, Form, Pen, Shape, TextStyle};
-use crate::view::wording::Line;
 
 /// The width of the lease bar in pixels, chosen to be no wider than the text above it.
 const LEASE_BAR_WIDTH: f32 = 60.0;

@@ -7,10 +7,10 @@ use crate::player::episodes::fault::Fault;
 use crate::player::phases::PhaseKind;
 use crate::scenario::Concept;
 use crate::sim::limits::Limit;
-use crate::text::{Lang, LocalizedText, Phrase};
+use crate::text::{Lang, Line, LocalizedText, Phrase, Tone};
 use crate::view::episodes::{describe_faults, join_sentences};
 use crate::view::verdict::{Verdict, lacks_majority, leader_headline, membership_line, verdict};
-use crate::view::wording::{Line, Tone};
+use crate::view::wording::reword;
 
 /// Returns the [`verdict`] in the light of the current episode. Once that has concluded, only its numbers change.
 pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
@@ -53,7 +53,7 @@ fn episode_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     if scene.focus.outcome == Outcome::NoQuorum {
         // A filter can block updates without ending the quorum.
         let headline = if scene.filters.is_empty() {
-            LocalizedText::from(scene.hidden.reword(Phrase::VerdictNoQuorum)).line(lang)
+            LocalizedText::from(reword(Phrase::VerdictNoQuorum, scene.hidden)).line(lang)
         } else {
             verdict.headline
         };
@@ -124,5 +124,5 @@ fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
     // The newest epoch decides, so that an outdated victory is not reported as the result.
     let (epoch, state) = participants.filter_map(|mon| mon.epoch.zip(mon.state)).max_by_key(|(epoch, _)| *epoch)?;
     let phrase = if state == State::Leader { Phrase::HeadlineDecided } else { Phrase::HeadlineElection };
-    Some(scene.hidden.reword(phrase).with("epoch", u64::from(epoch)).toned_line(Tone::of(state), lang))
+    Some(reword(phrase, scene.hidden).with("epoch", u64::from(epoch)).toned_line(Tone::of(state), lang))
 }

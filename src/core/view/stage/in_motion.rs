@@ -13,10 +13,10 @@ use super::scene::{FlightScene, Scene};
 use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{Kind, MonId, Span, Time};
 use crate::scenario::Concept;
-use crate::view::draw::glyph::{self, shows_epoch};
-use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
+use crate::text::{Line, Tone};
+use crate::view::draw::glyph::shows_epoch;
+use crate::view::draw::{Anchor, Form, Pen, Point, Shape, glyph};
 use crate::view::vector::vector_length;
-use crate::view::wording::{Line, Tone};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct FlyingMessage {

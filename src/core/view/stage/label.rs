@@ -7,9 +7,9 @@ use super::overlay_drawing::{has_room_for_overlays, overlay_lines};
 use super::scene::{DownScene, MonScene, Scene, TimerScene};
 use crate::mon::{MonId, Rank, Span, State, Timer};
 use crate::scenario::{Concept, ConceptSet};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase, Role, Tone};
 use crate::view::draw::text_width::text_width;
-use crate::view::wording::{Line, Role, Tone};
+use crate::view::wording::{reword, state_name};
 
 /// The size of the largest cluster that counts as small. Its labels have room to show more at the same level of detail.
 const MAX_SMALL_CLUSTER_SIZE: usize = 5;
@@ -418,7 +418,7 @@ pub(crate) fn state_word(mon: &MonScene, lang: Lang) -> &'static str {
         None => lang.text(Phrase::StateUnknown),
         Some(State::Electing) if !mon.participating => lang.text(Phrase::StateExited),
         Some(State::Electing) if mon.electing_me => lang.text(Phrase::StateCandidate),
-        Some(state) => lang.state(state),
+        Some(state) => state_name(state, lang),
     }
 }
 
@@ -463,9 +463,7 @@ fn compact_name_line(mon: &MonScene, context: LabelContext<'_>) -> Line {
         return line;
     }
 
-    let suffix = context
-        .hidden
-        .reword(phrase)
+    let suffix = reword(phrase, context.hidden)
         .with("left", time_left.unwrap_or_default())
         .with("votes", mon.acked_me.len() as u64)
         .with("all", context.monmap_size() as u64)

@@ -4,8 +4,8 @@ use super::display::DrawnMonitor;
 use super::label::{Ballot, Detail, EPOCH_BADGE_GAP, Label, LabelLine, badge_width};
 use super::layout::{LabelPosition, Layout};
 use super::scene::Scene;
+use crate::text::{Line, Role, Tone};
 use crate::view::draw::{Anchor, Form, Pen, Shape, TextStyle, unit_vector};
-use crate::view::wording::{Line, Role, Tone};
 
 /// Draws a label at `position`. If the label has an epoch badge, the badge's background is the first shape returned.
 pub(super) fn label_shapes(label: &Label, position: LabelPosition, layout: &Layout, scene: &Scene) -> Vec<Shape> {

@@ -3,8 +3,8 @@
 use super::label::{Detail, LabelContext, state_tone};
 use super::scene::{MonScene, Scene};
 use crate::mon::{State, Time};
-use crate::text::{Lang, Phrase};
-use crate::view::wording::{Line, thousandths};
+use crate::text::{Lang, Line, Phrase, thousandths};
+use crate::view::wording::reword;
 
 /// The leader's label lists its quorum by name only if all monitor names total at most this many characters. Otherwise
 /// it shows the quorum size.
@@ -71,9 +71,7 @@ fn format_status(phrase: Phrase, mon: &MonScene, context: LabelContext<'_>) -> L
     let quorum_names =
         if mon.state == Some(State::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
     let acked_name = mon.leader_acked.map_or("", |rank| context.scene.name_of_rank(rank));
-    context
-        .hidden
-        .reword(phrase)
+    reword(phrase, context.hidden)
         .with("left", time_left.as_str())
         .with("votes", mon.acked_me.len() as u64)
         .with("need", context.votes_needed() as u64)
@@ -108,7 +106,7 @@ fn probing_line(mon: &MonScene, context: LabelContext<'_>) -> Line {
         1 => Phrase::LabelNeedsReply,
         _ => Phrase::LabelNeedsReplies,
     };
-    context.hidden.reword(phrase).with("count", count as u64).line(context.lang)
+    reword(phrase, context.hidden).with("count", count as u64).line(context.lang)
 }
 
 fn down_reason_line(mon: &MonScene, lang: Lang) -> Line {

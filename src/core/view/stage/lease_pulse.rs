@@ -7,9 +7,9 @@ use crate::mon::{Branch, Kind, MonId, Span, Time};
 use crate::player::Player;
 use crate::scenario::Concept;
 use crate::sim::EventKind;
+use crate::text::Line;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
 use crate::view::vector::vector_length;
-use crate::view::wording::Line;
 
 /// How long a pulse lasts, in simulated time. Reduced motion shows one picture per second, so it also shows each pulse.
 pub(in crate::view) const PULSE_DURATION: Span = Span::from_secs(1);

@@ -3,6 +3,7 @@
 use super::scene::Scene;
 use crate::mon::Kind;
 use crate::text::{Lang, Phrase};
+use crate::view::wording::kind_name;
 
 /// A representative message kind for each row of the legend.
 pub(crate) const ROWS: [Kind; 7] =
@@ -49,6 +50,6 @@ const fn row_index(kind: Kind) -> usize {
 pub(crate) fn word(row: Kind, lang: Lang) -> &'static str {
     match row {
         Kind::Collect => lang.text(Phrase::KindPaxos),
-        row => lang.kind(row),
+        row => kind_name(row, lang),
     }
 }

@@ -10,6 +10,7 @@ use crate::mon::{Kind, MonId, State};
 use crate::text::Phrase;
 use crate::view::draw::{Pen, Point, Shape, glyph};
 use crate::view::vector::vector_length;
+use crate::view::wording::kind_name;
 
 pub(super) const INTACT_LINK_PEN: Pen = Pen::line("link", 1.25);
 /// The pen for a link to a monitor that is down or in an unknown state.
@@ -170,7 +171,8 @@ impl StagePainter<'_> {
             None => (Phrase::PageLink, 0),
         };
         let is_dropped = |kind: &Kind| drop_mask & (1 << *kind as u32) != 0;
-        let dropped_kinds: Vec<_> = Kind::ALL.into_iter().filter(is_dropped).map(|kind| self.lang.kind(kind)).collect();
+        let dropped_kinds: Vec<_> =
+            Kind::ALL.into_iter().filter(is_dropped).map(|kind| kind_name(kind, self.lang)).collect();
 
         let name_of = |id| self.scene.mon(id).map_or("?", |mon| mon.name.as_str());
         phrase

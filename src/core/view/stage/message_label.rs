@@ -2,9 +2,9 @@
 
 use super::layout::{Layout, Rect};
 use crate::mon::Kind;
+use crate::text::Line;
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
-use crate::view::wording::Line;
 
 /// The text beside a message: `propose 5` if it is emphasized, or else only the epoch.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -20,7 +20,7 @@ pub mod overlay;
 mod overlay_drawing;
 pub mod partition;
 mod partition_layout;
-mod provenance;
+pub mod provenance;
 mod regions;
 pub mod reveal;
 mod ring_layout;

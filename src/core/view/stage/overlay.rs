@@ -4,7 +4,7 @@ use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, Time, Timer};
 use crate::player::Player;
 use crate::scenario::Overlay;
 use crate::sim::Action;
-use crate::view::inspect::to_ten_thousandths;
+use crate::view::wording::to_ten_thousandths;
 
 /// The overlays that do not belong to one monitor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -7,10 +7,10 @@ use super::overlay::{LeaseStatus, MonitorOverlay, PaxosVersions};
 use super::scene::{MonScene, Scene};
 use crate::mon::{ClockOffset, RankSet, State};
 use crate::scenario::Concept;
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase, Tone, push_fixed};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
-use crate::view::wording::{Line, Tone, push_fixed};
+use crate::view::wording::signed_clock_offset;
 
 /// The height of each box below the ring, with its margins.
 pub(super) const FOOTER_ROW_HEIGHT: f32 = 28.0;
@@ -41,7 +41,7 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: LabelContex
 
     if let Some(offset) = overlay.clock.filter(|offset| *offset != ClockOffset::ZERO) {
         let phrase = choose_phrase(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse);
-        lines.push((phrase.with("offset", lang.signed_clock_offset(offset)).line(lang), None));
+        lines.push((phrase.with("offset", signed_clock_offset(offset, lang)).line(lang), None));
     }
 
     if is_up && let Some(lease) = overlay.lease {

@@ -7,10 +7,10 @@ use super::scene::Scene;
 use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{MonId, State};
 use crate::scenario::{Concept, ConceptSet};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase, Role, Tone};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
-use crate::view::wording::{Line, Role, Tone};
+use crate::view::wording::reword;
 
 const HATCH_SPACING: f32 = 10.0;
 
@@ -73,7 +73,7 @@ pub(super) const fn caption_font_size(viewport: &StageViewport) -> f32 {
 }
 
 fn running_count_line(running_count: usize, member_count: usize, hidden: ConceptSet, lang: Lang) -> Line {
-    hidden.reword(Phrase::SideCount).with("running", running_count as u64).with("all", member_count as u64).line(lang)
+    reword(Phrase::SideCount, hidden).with("running", running_count as u64).with("all", member_count as u64).line(lang)
 }
 
 /// Returns the width and height to reserve for a caption. Captions wrap to two lines if they would together exceed 75%
@@ -109,7 +109,7 @@ fn caption_lines(side: &PartitionSide, scene: &Scene, hidden: ConceptSet, lang: 
         (Phrase::SideNoMajority, Tone::Fault)
     };
     let mut status_line = Line::default();
-    status_line.push(Role::Tone(tone), lang.text(hidden.reword(status)));
+    status_line.push(Role::Tone(tone), lang.text(reword(status, hidden)));
 
     [running_count_line(running_count, member_count, hidden, lang), status_line]
 }

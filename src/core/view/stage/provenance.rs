@@ -1,5 +1,7 @@
 //! Shows whether each real monitor's state was observed or inferred. An inferred state gets a hatched outline.
 
+use serde::{Deserialize, Serialize};
+
 use super::display::{DrawnMonitor, StagePainter, StagePicture};
 use super::findings::{add_monitor_findings, mark_suspected_link};
 use super::label::{Detail, Label, state_word};
@@ -8,10 +10,55 @@ use super::layout::Layout;
 use super::links::{DEAD_LINK_PEN, INTACT_LINK_PEN};
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase, Role};
 use crate::view::draw::{Form, Pen, Shape};
-use crate::view::wording::{Line, Role};
-use crate::view::{EvidenceLevel, Provenance};
+
+/// Whether a fact about a real cluster was observed, was inferred, or is unknown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum EvidenceLevel {
+    /// Observed: a log line or a command's output states it.
+    Observed,
+    /// Inferred from other observations.
+    Inferred,
+    Unknown,
+}
+
+impl EvidenceLevel {
+    pub const ALL: [Self; 3] = [Self::Observed, Self::Inferred, Self::Unknown];
+
+    pub const fn phrase(self) -> Phrase {
+        match self {
+            Self::Observed => Phrase::RecordedInLog,
+            Self::Inferred => Phrase::RecordedConcluded,
+            Self::Unknown => Phrase::RecordedUnknown,
+        }
+    }
+}
+
+/// How certain the displayed state and rank of a real monitor are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Provenance {
+    pub level: EvidenceLevel,
+    /// Whether the monitor is known to be out of quorum, but its exact state is unknown.
+    pub is_only_out: bool,
+    pub is_rank_known: bool,
+}
+
+impl Provenance {
+    /// Returns the label for a monitor whose exact state is unknown: out of quorum, in quorum (observed), or running
+    /// (inferred).
+    pub(crate) const fn partial_state_label(self, state: Option<State>) -> Option<Phrase> {
+        if self.is_only_out {
+            return Some(Phrase::RecordedOut);
+        }
+        match (state, self.level) {
+            (None, EvidenceLevel::Observed) => Some(Phrase::StatusInQuorum),
+            (None, EvidenceLevel::Inferred) => Some(Phrase::RecordedRunning),
+            _ => None,
+        }
+    }
+}
 
 impl StagePicture {
     /// Like [`Self::new`], but also shows findings and how each state is known. `provenance` has one entry per monitor

@@ -5,9 +5,8 @@ use super::in_motion::MovingParts;
 use super::layout::Layout;
 use super::scene::Scene;
 use crate::scenario::ConceptSet;
-use crate::text::Lang;
+use crate::text::{Lang, Line};
 use crate::view::draw::{Form, Pen, Shape};
-use crate::view::wording::Line;
 
 /// How long a highlight lasts. Must match the style sheet.
 pub(in crate::view) const HIGHLIGHT_MS: u32 = 1_600;

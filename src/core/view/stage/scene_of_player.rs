@@ -35,7 +35,7 @@ pub fn gather(player: &Player) -> Scene {
         leader: world.serving(),
         unwritable_since: world.unwritable_since(),
         outage_cause: player.outage_cause().map(to_action_scene),
-        splits: reported_netsplits(player),
+        splits: player.world().reported_netsplits(player.now()),
         last_action: player.last_action().map(to_action_scene),
         overlay: ClusterOverlay::from_player(player),
         focus: Focus::default(),
@@ -72,18 +72,6 @@ fn messages_in_flight(wire: &Wire, monitor_count: usize) -> (Vec<FlightScene>, [
         omitted_counts[flight.kind as usize] -= 1;
     }
     (flights, omitted_counts)
-}
-
-/// Returns the pairs of monitors that the current leader reports as unable to reach each other.
-pub(in crate::view) fn reported_netsplits(player: &Player) -> Vec<(MonId, MonId)> {
-    let world = player.world();
-    let Some(leader) = world.serving().map(|leader| world.monitor(leader)) else {
-        return Vec::new();
-    };
-
-    let mon_at_rank = |rank| world.owner(leader.monmap.addr(rank)?);
-    let rank_pairs = leader.reported_splits(player.now());
-    rank_pairs.filter_map(|(a, b)| Some((mon_at_rank(a)?, mon_at_rank(b)?))).collect()
 }
 
 fn flight_scene(flight: &Flight) -> FlightScene {

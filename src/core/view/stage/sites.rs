@@ -9,11 +9,10 @@ use super::regions::hull_shape;
 use super::ring_layout::{OUTLINE_PADDING, max_label_bounds, node_clearance};
 use super::scene::Scene;
 use crate::mon::MonId;
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle, unit_vector};
 use crate::view::vector::vector_length;
-use crate::view::wording::Line;
 
 const FONT_SIZE: f32 = 12.0;
 const NAME_HALF_HEIGHT: f32 = 8.0;

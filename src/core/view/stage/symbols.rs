@@ -12,9 +12,9 @@ use super::ring_layout::Ring;
 use super::scene::{DownScene, MonScene, Scene, TimerScene};
 use super::sites::{name_shapes, region_shape};
 use crate::mon::{Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase};
 use crate::view::draw::{Anchor, Shape, glyph, svg};
-use crate::view::wording::Line;
+use crate::view::wording::kind_name;
 
 /// The two monitors of each scene. A symbol shows the left one, or the space between them.
 const LEFT: MonId = MonId(0);
@@ -140,7 +140,7 @@ fn message_symbol(kind: Kind, lang: Lang) -> Symbol {
         Kind::Ping => Phrase::LegendPing,
     };
     let glyph = glyph::of(kind);
-    let label = Phrase::LegendMessage.with("kind", lang.kind(kind)).with("meaning", lang.text(meaning));
+    let label = Phrase::LegendMessage.with("kind", kind_name(kind, lang)).with("meaning", lang.text(meaning));
     (vec![Shape::path(glyph.pen(), glyph.path, [0.0, 0.0, 0.0, 1.0])], label.text(lang))
 }
 

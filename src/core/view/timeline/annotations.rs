@@ -3,9 +3,9 @@
 
 use super::{Style, TimelineView, WallClock};
 use crate::mon::{MonId, State, Time};
+use crate::text::Line;
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Shape, TextStyle};
-use crate::view::wording::Line;
 
 /// The distance between hatch lines, in pixels.
 const HATCH_SPACING: f32 = 5.0;

@@ -5,10 +5,9 @@ use super::picture::{LabelStyle, Layer, Picture};
 use super::scale::{Part, SUB};
 use super::{TimelineView, XRange};
 use crate::mon::{Span, Time};
-use crate::text::Phrase;
+use crate::text::{Phrase, push_fixed};
 use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
-use crate::view::wording::push_fixed;
 
 /// The minimum distance between labeled ticks, in pixels.
 const MIN_LABEL_SPACING: f32 = 84.0;

@@ -11,6 +11,7 @@ use crate::text::{Lang, Phrase};
 use crate::view::action_text::{ActionForm, describe_action};
 use crate::view::narration::lane_count;
 use crate::view::verdict::STARTUP_DEADLINE;
+use crate::view::wording::reword;
 
 /// Creates empty timeline data for a player's run. Call [`Facts::read`] to fill it.
 pub fn facts_of(player: &Player) -> Facts {
@@ -226,9 +227,7 @@ fn monitor_name(player: &Player, mon: MonId) -> &str {
 fn victory_label(player: &Player, event: &Event, lang: Lang) -> String {
     let names = quorum_names(player, event).filter(|names| names.len() <= MAX_QUORUM_CHARS);
     let phrase = if names.is_some() { Phrase::StripLeads } else { Phrase::StripLeadsMany };
-    player
-        .hidden()
-        .reword(phrase)
+    reword(phrase, player.hidden())
         .with("mon", event.mon.map_or("?", |mon| monitor_name(player, mon)))
         .with("quorum", names.unwrap_or_default())
         .with("n", event.quorum.len() as u64)

@@ -7,11 +7,10 @@ use super::picture::GUTTER;
 use super::scale::{SUB, Scale, ZOOM_ONE};
 use super::{Folding, TimelineViewport};
 use crate::mon::{Kind, Span, Time};
-use crate::text::Lang;
+use crate::text::{Lang, Line};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Form, Pen, Shape, TextStyle};
 use crate::view::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
-use crate::view::wording::Line;
 
 /// The height of the phase bar in an exported image, in pixels.
 pub(in crate::view) const PHASE_BAR_HEIGHT: f32 = 28.0;

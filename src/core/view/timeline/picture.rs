@@ -2,12 +2,11 @@
 
 use super::TimelineView;
 use crate::mon::{Kind, MonId, State};
-use crate::text::Phrase;
+use crate::text::{Line, Phrase};
 use crate::view::draw::glyph::CROWN;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::text_width::{text_width, truncate_start};
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
-use crate::view::wording::Line;
 
 /// A group of shapes that share a pen. The variants are in drawing order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -12,6 +12,7 @@ use crate::sim::{Event, EventKind, World};
 use crate::text::Phrase;
 use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
+use crate::view::wording::reword;
 
 /// The minimum duration of a wait that is shown on the timeline.
 const MIN_SHOWN_WAIT: Span = Span::from_secs(1);
@@ -249,7 +250,7 @@ impl TimelineView<'_> {
         let name_list = self.lang.list(&missing_names);
         phrases
             .iter()
-            .map(|phrase| self.facts.hidden.reword(*phrase).with("mons", &name_list).text(self.lang))
+            .map(|phrase| reword(*phrase, self.facts.hidden).with("mons", &name_list).text(self.lang))
             .collect()
     }
 }

@@ -1,16 +1,14 @@
 //! Traces an event back through its causes to an action, and forward to its effects.
 
+use super::subject;
 use crate::mon::branches::VOTE;
 use crate::mon::{Branch, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventId, EventKind};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Phrase, thousandths};
 use crate::view::draw::glyph::Glyph;
 use crate::view::inspect::names::Names;
 use crate::view::log;
-use crate::view::wording::thousandths;
-
-use super::subject;
 
 /// The maximum length of a chain of causes.
 const MAX_CAUSES: usize = 200;

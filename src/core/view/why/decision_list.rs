@@ -10,9 +10,9 @@ use super::values::EventValues;
 use crate::mon::branches::{BRANCHES, Level, Procedure, Shape};
 use crate::mon::decision::Step;
 use crate::mon::{Branch, RulesOff};
-use crate::text::decimal;
+use crate::text::{Line, Role, decimal, fill_by};
+use crate::view::wording::branch_texts;
 use crate::view::wording::branches::Entry;
-use crate::view::wording::{Line, Role, fill_by};
 
 /// The depth of the most deeply nested rows, such as `7b1`.
 const MAX_DEPTH: usize = 2;
@@ -271,7 +271,7 @@ impl<'a> ListBuilder<'a> {
     }
 
     fn push_branch(&mut self, index: usize, branch: Branch, branches: &[Branch]) {
-        let texts = self.values.names.lang.branch(branch);
+        let texts = branch_texts(branch, self.values.names.lang);
         let label = label(branch);
         self.leave_conditions(&label);
 

@@ -12,24 +12,24 @@ mod causes;
 mod clocks;
 mod decision_list;
 mod reasons;
+pub(crate) mod scores;
 pub(in crate::view) mod values;
 
 pub use causes::{Cause, effects};
 pub use decision_list::{Answer, List, Reached, Row, ids_of};
 pub(super) use decision_list::{build_list_of, build_lists};
 
-use super::draw::glyph;
-use super::draw::glyph::Glyph;
+use super::draw::glyph::{self, Glyph};
 use super::inspect::fields::{FieldChange, changes};
 use super::inspect::names::Names;
 use super::log;
-use super::wording::{Line, Role, thousandths};
 use crate::mon::Branch;
 use crate::mon::branches::Level;
 use crate::mon::decision::Step;
 use crate::player::Player;
 use crate::sim::{Event, EventDetail, EventId, EventKind, Loss};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Line, Phrase, Role, thousandths};
+use crate::view::wording::branch_texts;
 use values::EventValues;
 
 /// The explanation of one event.
@@ -190,7 +190,7 @@ fn describe_event(names: Names<'_>, event: &Event, values: Option<&EventValues<'
         }
         seen_branches.push(branch);
 
-        let texts = names.lang.branch(branch);
+        let texts = branch_texts(branch, names.lang);
         // Add a space only before an ASCII sentence, because Chinese does not separate sentences with spaces.
         if !description.is_empty() && texts.sentence.is_ascii() {
             description.push(Role::Plain, " ");
@@ -236,7 +236,7 @@ fn describe_loss(names: Names<'_>, event: &Event) -> Line {
 fn step_lines(values: &EventValues<'_>) -> Vec<StepLine> {
     let describe_step = |step: &Step| StepLine {
         branch: step.branch,
-        sentence: values.names.lang.branch(step.branch).sentence.to_owned(),
+        sentence: branch_texts(step.branch, values.names.lang).sentence.to_owned(),
         values: values.format_step_values(step),
     };
     values.transition.steps.iter().map(describe_step).collect()

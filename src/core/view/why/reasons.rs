@@ -5,7 +5,8 @@ use crate::mon::decision::Step;
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Branch, Monitor, Rank, Strategy};
 use crate::text::{LocalizedText, Phrase};
-use crate::view::code::variables::{format_scores, sender_rank};
+use crate::view::why::scores::format_scores;
+use crate::view::why::values::sender_rank;
 
 struct Candidate {
     name: String,

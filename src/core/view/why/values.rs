@@ -6,9 +6,9 @@ use crate::mon::decision::{Step, Value};
 use crate::mon::message::{Body, ProbeOp};
 use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, Strategy};
 use crate::sim::{Event, EventDetail, EventKind};
-use crate::text::{Phrase, decimal, push_decimal};
+use crate::text::{Line, Phrase, Role, decimal, fill_by, push_decimal, push_fixed};
 use crate::view::inspect::names::Names;
-use crate::view::wording::{Line, Role, fill_by, push_fixed};
+use crate::view::wording::state_name;
 
 /// The special connection score (-1, in billionths) that stands for a disallowed leader or for no monitor.
 const DISALLOWED_SCORE: i64 = -1_000_000_000;
@@ -65,7 +65,7 @@ impl EventValues<'_> {
         }
         if name == "state" {
             let state = self.transition.before.state;
-            return Some(self.names.lang.state(state).to_owned());
+            return Some(state_name(state, self.names.lang).to_owned());
         }
 
         if let Some(name) = name.strip_suffix('?') {
@@ -240,4 +240,16 @@ pub(in crate::view) fn format_score(billionths: i64) -> String {
     let ten_thousandths = (billionths.unsigned_abs() + 50_000) / 100_000;
     push_fixed(&mut out, ten_thousandths, 4);
     out
+}
+
+/// Returns the rank that the sender of an election message used, which can differ from its rank in either monmap.
+pub(in crate::view) fn sender_rank(event: EventValues<'_>) -> Option<Rank> {
+    let Some(Body::Election(_)) = event.transition.message else { return None };
+    if let Some((_, rank)) = event.recorded("from") {
+        return rank.try_into().ok().map(Rank);
+    }
+
+    let player = event.names.player;
+    let sending_decision = player.decision_of(event.event.cause?)?;
+    player.replay_event(sending_decision.id)?.before.rank
 }

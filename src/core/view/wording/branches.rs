@@ -23,16 +23,14 @@ pub struct Entry {
     pub(crate) heading: &'static str,
 }
 
-impl Lang {
-    /// Returns the texts that explain `branch`, falling back to English.
-    pub fn branch(self, branch: Branch) -> Entry {
-        let lookup = |suffix| {
-            let id = [branch.id(), suffix].concat();
-            self.lookup(&id).or_else(|| Self::En.lookup(&id)).unwrap_or_default()
-        };
-        let [sentence, test, effect, story, heading] = ["", ".test", ".effect", ".story", ".heading"].map(lookup);
-        Entry { sentence, test, effect, story, heading }
-    }
+/// Returns the texts that explain `branch`, falling back to English.
+pub fn branch_texts(branch: Branch, lang: Lang) -> Entry {
+    let lookup = |suffix| {
+        let id = [branch.id(), suffix].concat();
+        lang.lookup(&id).or_else(|| Lang::En.lookup(&id)).unwrap_or_default()
+    };
+    let [sentence, test, effect, story, heading] = ["", ".test", ".effect", ".story", ".heading"].map(lookup);
+    Entry { sentence, test, effect, story, heading }
 }
 
 #[cfg(test)]
@@ -43,7 +41,8 @@ mod tests {
 
     #[test]
     fn every_branch_has_a_sentence() {
-        let undescribed_branches = BRANCHES.iter().filter(|branch| Lang::En.branch(**branch).sentence.is_empty());
+        let undescribed_branches =
+            BRANCHES.iter().filter(|branch| branch_texts(**branch, Lang::En).sentence.is_empty());
         let missing_ids: Vec<&str> = undescribed_branches.map(|branch| branch.id()).collect();
         assert_eq!(missing_ids, [""; 0], "these ids need a line in en/branches.txt");
     }

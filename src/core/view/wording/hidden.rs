@@ -98,17 +98,15 @@ const fn replacements(concept: Concept) -> &'static [(Phrase, Phrase)] {
     }
 }
 
-impl ConceptSet {
-    /// Returns `phrase`, or a plainer one that shows none of these concepts. The plainer one may be empty.
-    pub fn reword(self, phrase: Phrase) -> Phrase {
-        let replacement = self.iter().flat_map(replacements).find(|(original, _)| *original == phrase);
-        replacement.map_or(phrase, |(_, plainer)| self.reword(*plainer))
-    }
+/// Returns `phrase`, or a plainer one that shows none of the `hidden` concepts. The plainer one may be empty.
+pub fn reword(phrase: Phrase, hidden: ConceptSet) -> Phrase {
+    let replacement = hidden.iter().flat_map(replacements).find(|(original, _)| *original == phrase);
+    replacement.map_or(phrase, |(_, plainer)| reword(*plainer, hidden))
+}
 
-    /// Like [`Self::reword`], for a message that already has its values.
-    pub(in crate::view) fn reword_message(self, message: LocalizedText) -> LocalizedText {
-        message.map_phrase(|phrase| self.reword(phrase))
-    }
+/// Like [`reword`], for a message that already has its values.
+pub(crate) fn reword_message(message: LocalizedText, hidden: ConceptSet) -> LocalizedText {
+    message.map_phrase(|phrase| reword(phrase, hidden))
 }
 
 #[cfg(test)]
@@ -116,7 +114,7 @@ mod tests {
     use super::*;
     use crate::text::{Lang, PHRASE_TABLES};
 
-    const CAPTIONS: &str = include_str!("../episodes/caption.rs");
+    const CAPTIONS: &str = include_str!("../episodes/captions.rs");
     const STEPS: &str = include_str!("../episodes/steps.rs");
     const CONCLUSIONS: &str = include_str!("../episodes/conclusion.rs");
 
@@ -151,7 +149,7 @@ mod tests {
             let alone: ConceptSet = [concept].into_iter().collect();
             for hidden in [alone, Concept::ALL.into_iter().collect()] {
                 for (caption, lang) in captions.iter().flat_map(|it| Lang::ALL.iter().map(|lang| (*it, *lang))) {
-                    let text = lang.template(hidden.reword(caption)).to_lowercase();
+                    let text = lang.template(reword(caption, hidden)).to_lowercase();
                     let has_term = text.split(|c: char| !c.is_ascii_alphabetic()).any(|word| word.starts_with(term));
                     assert!(!has_term, "{}: {text}", caption.id());
                 }

@@ -5,61 +5,59 @@ use crate::mon::release::options::Unit;
 use crate::scenario::settings::{Group, Setting, SettingError};
 use crate::text::{Lang, Phrase};
 
-impl Lang {
-    /// Returns a setting's label. Ceph options and election rules keep their untranslated names.
-    pub fn setting(self, setting: Setting) -> &'static str {
-        match (setting, setting.option()) {
-            (Setting::Rule(rule), _) => rule.name(),
-            (_, Some(option)) => option.name,
-            _ => self.text(setting_label(setting)),
-        }
-    }
-
-    /// Returns a description of what a setting does.
-    pub fn setting_description(self, setting: Setting) -> &'static str {
-        self.text(match setting.option() {
-            Some(option) => option_description(option.name),
-            None => setting_description(setting),
-        })
-    }
-
-    pub fn setting_unit(self, setting: Setting) -> &'static str {
-        match (setting, setting.option().map(|option| option.unit)) {
-            (Setting::MinLatency | Setting::MaxLatency, _) => self.text(Phrase::SetMillis),
-            (Setting::Loss | Setting::Duplicate, _) => "%",
-            (_, Some(Unit::Seconds)) => self.text(Phrase::SetSeconds),
-            // Show `×` only for the `_factor` options, which are multiples of `mon_lease`.
-            (_, Some(Unit::Factor)) if self.setting(setting).ends_with("_factor") => "×",
-            _ => "",
-        }
-    }
-
-    /// Returns the heading of a group of settings.
-    pub fn settings_group(self, group: Group) -> &'static str {
-        self.text(group_heading(group))
-    }
-
-    /// Returns the error message for an invalid setting.
-    pub fn setting_error(self, error: &SettingError) -> String {
-        let format_with_name = |phrase: Phrase, name: &str| phrase.with("name", name).text(self);
-        match error {
-            SettingError::InvalidNumber(lowest, highest, decimals) => {
-                let phrase = if *decimals == 0 { Phrase::SetWrongWhole } else { Phrase::SetWrongNumber };
-                phrase.with("lowest", lowest).with("highest", highest).text(self)
-            }
-            SettingError::LatencyOrder => self.text(Phrase::SetWrongOrder).to_owned(),
-            SettingError::LossUnsupported => self.text(Phrase::SetWrongLoss).to_owned(),
-            SettingError::DuplicatesUnsupported => self.text(Phrase::SetWrongDuplicate).to_owned(),
-            SettingError::InvalidName(name) if name.is_empty() => self.text(Phrase::SetWrongNoName).to_owned(),
-            SettingError::InvalidName(name) => format_with_name(Phrase::SetWrongName, name),
-            SettingError::DuplicateName(name) => format_with_name(Phrase::SetWrongTwice, name),
-            SettingError::TooManyMonitors => self.text(Phrase::SetWrongMany).to_owned(),
-            SettingError::UnknownMonitor(name) => format_with_name(Phrase::SetWrongNobody, name),
-        }
+/// Returns a setting's label. Ceph options and election rules keep their untranslated names.
+pub fn setting_label(setting: Setting, lang: Lang) -> &'static str {
+    match (setting, setting.option()) {
+        (Setting::Rule(rule), _) => rule.name(),
+        (_, Some(option)) => option.name,
+        _ => lang.text(label_phrase(setting)),
     }
 }
 
-const fn group_heading(group: Group) -> Phrase {
+/// Returns a description of what a setting does.
+pub fn setting_description(setting: Setting, lang: Lang) -> &'static str {
+    lang.text(match setting.option() {
+        Some(option) => option_description(option.name),
+        None => description_phrase(setting),
+    })
+}
+
+pub fn setting_unit(setting: Setting, lang: Lang) -> &'static str {
+    match (setting, setting.option().map(|option| option.unit)) {
+        (Setting::MinLatency | Setting::MaxLatency, _) => lang.text(Phrase::SetMillis),
+        (Setting::Loss | Setting::Duplicate, _) => "%",
+        (_, Some(Unit::Seconds)) => lang.text(Phrase::SetSeconds),
+        // Show `×` only for the `_factor` options, which are multiples of `mon_lease`.
+        (_, Some(Unit::Factor)) if setting_label(setting, lang).ends_with("_factor") => "×",
+        _ => "",
+    }
+}
+
+/// Returns the heading of a group of settings.
+pub fn group_heading(group: Group, lang: Lang) -> &'static str {
+    lang.text(group_phrase(group))
+}
+
+/// Returns the error message for an invalid setting.
+pub fn describe_setting_error(error: &SettingError, lang: Lang) -> String {
+    let format_with_name = |phrase: Phrase, name: &str| phrase.with("name", name).text(lang);
+    match error {
+        SettingError::InvalidNumber(lowest, highest, decimals) => {
+            let phrase = if *decimals == 0 { Phrase::SetWrongWhole } else { Phrase::SetWrongNumber };
+            phrase.with("lowest", lowest).with("highest", highest).text(lang)
+        }
+        SettingError::LatencyOrder => lang.text(Phrase::SetWrongOrder).to_owned(),
+        SettingError::LossUnsupported => lang.text(Phrase::SetWrongLoss).to_owned(),
+        SettingError::DuplicatesUnsupported => lang.text(Phrase::SetWrongDuplicate).to_owned(),
+        SettingError::InvalidName(name) if name.is_empty() => lang.text(Phrase::SetWrongNoName).to_owned(),
+        SettingError::InvalidName(name) => format_with_name(Phrase::SetWrongName, name),
+        SettingError::DuplicateName(name) => format_with_name(Phrase::SetWrongTwice, name),
+        SettingError::TooManyMonitors => lang.text(Phrase::SetWrongMany).to_owned(),
+        SettingError::UnknownMonitor(name) => format_with_name(Phrase::SetWrongNobody, name),
+    }
+}
+
+const fn group_phrase(group: Group) -> Phrase {
     match group {
         Group::Cluster => Phrase::SetGroupCluster,
         Group::Network => Phrase::SetGroupNetwork,
@@ -74,7 +72,7 @@ const fn group_heading(group: Group) -> Phrase {
     }
 }
 
-const fn setting_label(setting: Setting) -> Phrase {
+const fn label_phrase(setting: Setting) -> Phrase {
     match setting {
         Setting::Monitors => Phrase::SetNameMonitors,
         Setting::Names => Phrase::SetNameNames,
@@ -90,7 +88,7 @@ const fn setting_label(setting: Setting) -> Phrase {
     }
 }
 
-const fn setting_description(setting: Setting) -> Phrase {
+const fn description_phrase(setting: Setting) -> Phrase {
     match setting {
         Setting::Monitors => Phrase::SetDoesMonitors,
         Setting::Names => Phrase::SetDoesNames,

@@ -3,11 +3,11 @@
 use monscope_core::input::instant::Instant;
 use monscope_core::mon::rank::MONITORS_MAX;
 use monscope_core::text::Lang;
-use monscope_core::view::EvidenceLevel;
 use monscope_core::view::recording::{Election, Event, Monitor, Period, Recording, Status};
+use monscope_core::view::stage::provenance::EvidenceLevel;
 
-use super::events::{self, DescribedEvent};
-use super::time_of;
+use super::events::DescribedEvent;
+use super::{events, time_of};
 use crate::evidence::logs::{Kind, Run, State, StatePeriod, TimeBounds};
 
 /// Builds a recording from logs, with the events described in `lang`.

@@ -2,13 +2,13 @@
 
 use monscope_core::mon::State;
 use monscope_core::mon::rank::MONITORS_MAX;
-use monscope_core::view::EvidenceLevel;
 use monscope_core::view::recording::{Election, Monitor, Origin, Period, QuorumStatus, Recording, Status};
+use monscope_core::view::stage::provenance::EvidenceLevel;
 
 use super::display_name;
 use crate::evidence::observation::Evidence;
-use crate::findings::QuorumState;
-use crate::findings::observed::{self, ObservedMonitor};
+use crate::findings::observed::ObservedMonitor;
+use crate::findings::{QuorumState, observed};
 use crate::report::Report;
 
 /// Builds a recording of the state that `report` describes. Returns `None` if the evidence names no monitor.

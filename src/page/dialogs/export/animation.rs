@@ -5,9 +5,8 @@ use std::rc::Rc;
 
 use js_sys::{Array, Uint8Array};
 use monscope_core::share::Opening;
-use monscope_core::text::Phrase;
+use monscope_core::text::{Line, Phrase};
 use monscope_core::view::caption::scenario_name;
-use monscope_core::view::wording::Line;
 use wasm_bindgen::JsCast;
 use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
 

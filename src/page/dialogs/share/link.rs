@@ -9,7 +9,7 @@ use monscope_core::scenario::links::hosting::is_local_hostname;
 use monscope_core::scenario::links::page_options::{MonRef, Panel};
 use monscope_core::share::{Opening, Shared};
 use monscope_core::sim::EventId;
-use monscope_core::view::wording::Line;
+use monscope_core::text::Line;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Url;
 use yew::prelude::*;

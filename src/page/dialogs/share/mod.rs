@@ -10,8 +10,7 @@ use monscope_core::mon::Time;
 use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::Origin;
 use monscope_core::share::{Opening, Sender, Shared};
-use monscope_core::text::{LocalizedText, Phrase};
-use monscope_core::view::wording::thousandths;
+use monscope_core::text::{LocalizedText, Phrase, thousandths};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -10,6 +10,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::settings::Setting;
 use monscope_core::scenario::{Scenario, Scripted};
 use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::view::wording::settings::setting_description;
 use yew::prelude::*;
 
 use super::form::text_field;
@@ -189,7 +190,7 @@ impl Form<'_> {
                     { self.option_field() }
                 } else if draft.kind == ChangeKind::Rule {
                     { self.rule_field() }
-                    <p>{ lang.setting_description(Setting::Rule(draft.rule)) }</p>
+                    <p>{ setting_description(Setting::Rule(draft.rule), lang) }</p>
                 }
                 <p>{ Phrase::CompareFirstValue.with("value", first_value).text(lang) }</p>
                 <key={format!("{} {}", draft.kind as u8, draft.rule.name())}>{ self.second_value_field() }</>

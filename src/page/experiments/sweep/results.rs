@@ -4,12 +4,11 @@ use monscope_core::experiment::opening::opening_time;
 use monscope_core::experiment::{Sweep, Tally, Variant};
 use monscope_core::mon::{Edition, MonId, Time};
 use monscope_core::scenario::Scenario;
-use monscope_core::text::{Lang, LocalizedText, Phrase};
-use monscope_core::view::wording::tenths;
+use monscope_core::text::{Lang, LocalizedText, Phrase, tenths};
 use yew::prelude::*;
 
-use super::SweepHandle;
-use super::chart::{self, Metric};
+use super::chart::Metric;
+use super::{SweepHandle, chart};
 use crate::page::experiments::form::{format_count, format_seconds};
 use crate::page::experiments::job::{JobResults, StartedJob};
 use crate::page::widgets::with_code;

@@ -4,6 +4,9 @@ use monscope_core::mon::Edition;
 use monscope_core::scenario::settings::{Group, Kind, Setting, SettingError};
 use monscope_core::sim::Session;
 use monscope_core::text::{Lang, Phrase, decimal};
+use monscope_core::view::wording::settings::{
+    describe_setting_error, group_heading, setting_description, setting_label, setting_unit,
+};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -120,7 +123,7 @@ impl SettingsForm<'_> {
 
         html! {
             <details open={is_open}>
-                <summary>{ self.lang.settings_group(group) }<span>{ hint }</span></summary>
+                <summary>{ group_heading(group, self.lang) }<span>{ hint }</span></summary>
                 { for settings.into_iter().map(|setting| self.setting_row(setting)) }
             </details>
         }
@@ -154,12 +157,12 @@ impl SettingsForm<'_> {
                     { self.render_label(setting) }
                     if setting.kind() != Kind::Flag { { self.render_field(setting) } }
                     if let Some(paired_setting) = paired_setting {
-                        <label class="to" for={id(paired_setting, "")}>{ lang.setting(paired_setting) }</label>
+                        <label class="to" for={id(paired_setting, "")}>{ setting_label(paired_setting, lang) }</label>
                         { self.render_field(paired_setting) }
                     }
                 </div>
                 <div>
-                    <p id={id(setting, "does")}>{ lang.setting_description(setting) }</p>
+                    <p id={id(setting, "does")}>{ setting_description(setting, lang) }</p>
                     { self.default_hint(setting, paired_setting) }
                 </div>
                 { for row_settings(setting, paired_setting).map(|setting| self.error_message(setting)) }
@@ -169,7 +172,7 @@ impl SettingsForm<'_> {
 
     /// Renders a setting's label. The label of a flag contains its checkbox.
     fn render_label(&self, setting: Setting) -> Html {
-        let label = self.lang.setting(setting);
+        let label = setting_label(setting, self.lang);
         if setting.kind() == Kind::Flag {
             html! { <label class="flag"><code>{ label }</code>{ self.render_field(setting) }</label> }
         } else if setting.option().is_some() {
@@ -183,7 +186,7 @@ impl SettingsForm<'_> {
     }
 
     fn release_row(&self) -> Html {
-        let label = self.lang.setting(Setting::Edition);
+        let label = setting_label(Setting::Edition, self.lang);
         let settings = &self.draft.settings;
         let names = settings.release_choices();
         let selected_index = names.iter().position(|name| *name == settings.release_name()).unwrap_or_default();
@@ -195,7 +198,7 @@ impl SettingsForm<'_> {
         html! {
             <div class="set">
                 <div><span>{ label }</span>{ select("", label, names, selected_index, on_select) }</div>
-                <div><p>{ self.lang.setting_description(Setting::Edition) }</p></div>
+                <div><p>{ setting_description(Setting::Edition, self.lang) }</p></div>
                 if let Some(caveat) = settings.release_caveat() { <div><p>{ self.lang.text(caveat) }</p></div> }
                 if settings.restores_rules() {
                     <div><p role="status">{ self.lang.text(Phrase::SetRulesRestored) }</p></div>
@@ -209,7 +212,7 @@ impl SettingsForm<'_> {
             return Html::default();
         };
         html! {
-            <p class="bad" id={id(setting, "wrong")}>{ self.lang.setting_error(&error) }{ self.fix_buttons(&error) }</p>
+            <p class="bad" id={id(setting, "wrong")}>{ describe_setting_error(&error, self.lang) }{ self.fix_buttons(&error) }</p>
         }
     }
 
@@ -245,7 +248,7 @@ impl SettingsForm<'_> {
                         inputmode={(kind == Kind::Number).then_some("decimal")}
                         placeholder={setting.default_text()}
                         autocomplete="off" autocapitalize="off" spellcheck="false" />
-                    <i>{ self.lang.setting_unit(setting) }</i>
+                    <i>{ setting_unit(setting, self.lang) }</i>
                 </span>
             },
         }
@@ -270,7 +273,7 @@ impl SettingsForm<'_> {
         let values: Vec<String> =
             row_settings(setting, paired_setting).map(|setting| self.reset_value(setting)).collect();
         let label = if setting.default_text().is_some_and(|default_value| !default_value.is_empty()) {
-            let value = [&values.join("–"), " ", lang.setting_unit(setting)].concat();
+            let value = [&values.join("–"), " ", setting_unit(setting, lang)].concat();
             Phrase::SetUsual.with("value", value.trim()).text(lang)
         } else {
             lang.owned(Phrase::SetBack)
@@ -279,7 +282,7 @@ impl SettingsForm<'_> {
             return html! { <small>{ label }</small> };
         }
 
-        let aria_label = [lang.setting(setting), ": ", &label].concat();
+        let aria_label = [setting_label(setting, lang), ": ", &label].concat();
         let values: Vec<(Setting, String)> = row_settings(setting, paired_setting).zip(values).collect();
         let on_reset = self.controller.change_callback(move |draft| {
             for (setting, value) in &values {

@@ -5,7 +5,7 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::phases::Phases;
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::EpisodeView;
+use monscope_core::view::episodes::{EpisodeText, EpisodeView, episode_views};
 use monscope_core::view::{Direction, SkipUnit};
 
 use super::{RunHandle, RunState};
@@ -17,13 +17,14 @@ impl RunHandle {
         self.finish_seek();
         self.0.with_phases_mut(|player, phases| {
             phases.episodes.complete(player, usize::MAX);
-            phases.episodes.views(player, lang)
+            episode_views(&phases.episodes, player, lang)
         })
     }
 
     /// Returns the current episode's conclusion, or else its latest step.
     pub(crate) fn latest_statement(&self, lang: Lang) -> String {
-        let text = self.phases(|phases, player| Some(phases.episodes.current(player)?.text(player, lang)));
+        let text =
+            self.phases(|phases, player| Some(EpisodeText::new(&phases.episodes.current(player)?, player, lang)));
         text.map(|text| text.latest(lang)).unwrap_or_default()
     }
 

@@ -51,21 +51,20 @@ macro_rules! actions {
             }
         }
 
-        #[allow(unused_variables, reason = "each method reuses the full pattern of a row")]
-        #[doc(hidden)]
-        impl Action {
-            pub fn name(&self) -> &'static str {
-                match self {
-                    $($($action)+ => stringify!($name),)*
-                }
+        /// Returns the keyword of an action.
+        #[allow(unused_variables, reason = "this reuses the full pattern of a row")]
+        pub fn action_name(action: &Action) -> &'static str {
+            match action {
+                $($($action)+ => stringify!($name),)*
             }
+        }
 
-            /// Returns the action's phrases: in the past tense, as a command, and as a menu label. The label omits the
-            /// target and amount, which the menu shows next to it.
-            pub fn phrases(&self) -> [Phrase; 3] {
-                match self.clone() {
-                    $($($action)+ => $phrases,)*
-                }
+        /// Returns an action's phrases: in the past tense, as a command, and as a menu label. The label omits the
+        /// target and amount, which the menu shows next to it.
+        #[allow(unused_variables, reason = "this reuses the full pattern of a row")]
+        pub fn action_phrases(action: &Action) -> [Phrase; 3] {
+            match action.clone() {
+                $($($action)+ => $phrases,)*
             }
         }
     };

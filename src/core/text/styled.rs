@@ -3,10 +3,8 @@
 //! The markers `{=strong}`, `{=dim}`, `{=fault}` and `{=tone}` begin a styled span, and `{/}` ends it. A placeholder
 //! without a value is omitted, so an error in a template does not cause a panic.
 
-use crate::text::push_decimal;
-
+use super::{Lang, LocalizedText, Phrase, TemplatePiece, parse_template};
 use crate::mon::{State, named};
-use crate::text::{Lang, LocalizedText, TemplatePiece, parse_template};
 
 named! {
     /// A semantic color: a monitor state, or a fault.
@@ -91,37 +89,10 @@ impl Line {
     }
 }
 
-/// Formats microseconds as seconds with one decimal, rounded.
-pub fn tenths(us: u64) -> String {
-    format_fixed_point(us.saturating_add(50_000) / 100_000, 1)
-}
-
-/// Formats microseconds as seconds with two decimals, rounded.
-pub(crate) fn hundredths(us: u64) -> String {
-    format_fixed_point(us.saturating_add(5_000) / 10_000, 2)
-}
-
-/// Formats microseconds as seconds with three decimals, truncated.
-pub fn thousandths(us: u64) -> String {
-    format_fixed_point(us / 1_000, 3)
-}
-
-fn format_fixed_point(scaled_value: u64, decimal_places: u32) -> String {
-    let mut text = String::new();
-    push_fixed(&mut text, scaled_value, decimal_places);
-    text
-}
-
-/// Appends `n` as a fixed-point number with `digits` decimals.
-pub(crate) fn push_fixed(out: &mut String, n: u64, digits: u32) {
-    let scale = 10_u64.pow(digits);
-    push_decimal(out, n / scale);
-    out.push('.');
-
-    let mut divisor = scale / 10;
-    while divisor > 0 {
-        out.push(char::from(b'0' + (n / divisor % 10) as u8));
-        divisor /= 10;
+impl Lang {
+    /// Translates a phrase without placeholders into an unstyled line.
+    pub fn plain(self, phrase: Phrase) -> Line {
+        Line::plain(self.text(phrase))
     }
 }
 
@@ -210,7 +181,6 @@ fn parse_style_mark(name: &str, tone_role: Option<Role>) -> Option<Role> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::text::{Phrase, decimal};
 
     #[test]
     fn template_fills_values_and_applies_styles() {
@@ -236,14 +206,5 @@ mod tests {
         let render = |template| LocalizedText::from(Phrase::verbatim(template)).line(Lang::En);
         assert_eq!(render("at {time").text(), "at time");
         assert!(render("").is_empty());
-    }
-
-    #[test]
-    fn seconds_are_formatted_with_fixed_decimals() {
-        assert_eq!(tenths(12_449_999), "12.4");
-        assert_eq!(tenths(949_999), "0.9");
-        assert_eq!(hundredths(35_000), "0.04");
-        assert_eq!(thousandths(25_482_999), "25.482");
-        assert_eq!(decimal(0), "0");
     }
 }
