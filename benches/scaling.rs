@@ -6,11 +6,11 @@ use std::{env, fs};
 
 use divan::Bencher;
 use monscope_cli::Site;
-use monscope_core::editor::Draft;
-use monscope_core::figure::check::check_figure;
-use monscope_core::figure::links::LinkAttributes;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Lang;
+use monscope_view::editor::Draft;
+use monscope_view::figure::check::check_figure;
+use monscope_view::figure::links::LinkAttributes;
 
 /// Makes this executable act as the CLI.
 const CLI_VARIABLE: &str = "MONSCOPE_BENCH_CLI";

@@ -4,12 +4,11 @@
 //! cargo run --release --example memory
 //! ```
 
-use monscope_core::input;
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario;
-use monscope_core::view::log::{Filter, Log};
-use monscope_core::view::timeline::facts_of;
+use monscope_core::{input, scenario};
+use monscope_view::panels::log::{Filter, Log};
+use monscope_view::timeline::facts_of;
 use peak_alloc::PeakAlloc;
 
 #[global_allocator]

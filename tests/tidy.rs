@@ -130,7 +130,7 @@ fn assert_no_errors(errors: &[String]) {
     assert!(errors.is_empty(), "\n{}\n", errors.join("\n"));
 }
 
-/// Returns a file's module path relative to `root`: `why` for `src/core/view/why/mod.rs` under `src/core/view/`.
+/// Returns a file's module path relative to `root`: `why` for `src/view/panels/why/mod.rs` under `src/core/view/`.
 fn modules<'a>(path: &'a str, root: &str) -> Vec<&'a str> {
     let relative = path.strip_prefix(root).and_then(|path| path.strip_suffix(".rs"));
     let modules = relative.into_iter().flat_map(|relative| relative.split('/'));

@@ -12,7 +12,7 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use monscope_core::experiment::{FaultKind, Found, Scan, Search, SearchSpec};
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, LocalizedText, Phrase};
-use monscope_core::view::release_caveat::clock_jump_caveat;
+use monscope_view::stage::release_caveat::clock_jump_caveat;
 use rayon::prelude::*;
 
 use crate::error::{Error, Result};

@@ -61,11 +61,7 @@
 
 // Dependencies between these modules point one way. See docs/architecture.md for their order.
 #[doc(hidden)]
-pub mod editor;
-#[doc(hidden)]
 pub mod experiment;
-#[doc(hidden)]
-pub mod figure;
 #[doc(hidden)]
 pub mod input;
 #[doc(hidden)]
@@ -73,31 +69,20 @@ pub mod lesson;
 #[doc(hidden)]
 pub mod lint;
 #[doc(hidden)]
-pub mod page_url;
-#[doc(hidden)]
 pub mod player;
 #[doc(hidden)]
 pub mod scenario;
 #[doc(hidden)]
-pub mod share;
-#[doc(hidden)]
-pub mod sim;
-#[doc(hidden)]
 pub mod status_import;
 #[doc(hidden)]
-pub mod storage;
-#[doc(hidden)]
 pub mod text;
-#[doc(hidden)]
-pub mod view;
 
-// The test support crate depends on this one, so the unit tests include only these files from it.
+// The test support crate depends on this one, so the unit tests include only this file from it.
+#[cfg(test)]
+extern crate self as monscope_core;
 #[cfg(test)]
 #[path = "../../tests/support/arbitrary.rs"]
-mod arbitrary;
-#[cfg(test)]
-#[path = "../../tests/support/cases.rs"]
-pub mod test_cases;
+pub mod arbitrary;
 
 #[doc(inline)]
 pub use input::read as parse_scenario;
@@ -105,6 +90,8 @@ pub use input::read as parse_scenario;
 pub use mon::{ClockOffset, MonId, Span, Time};
 #[doc(hidden)]
 pub use monscope_mon as mon;
+#[doc(hidden)]
+pub use monscope_sim as sim;
 #[doc(inline)]
 pub use player::Player;
 #[doc(inline)]

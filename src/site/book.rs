@@ -14,7 +14,7 @@ use crate::{chapters, figures, listings, stories};
 pub fn write_book_sources(docs_dir: &Path, output_dir: &Path) -> Result<()> {
     copy_dir(docs_dir, output_dir)?;
 
-    let listings = fs::read_to_string(docs_dir.join("../src/core").join(listings::PATH))?;
+    let listings = fs::read_to_string(docs_dir.join("../src/view").join(listings::PATH))?;
     let names = list_files(docs_dir)?.into_iter().map(|(name, _)| name);
     for name in names.chain([chapters::CHANGELOG.to_owned()]) {
         let Some(stem) = name.strip_suffix(".md") else { continue };

@@ -31,17 +31,12 @@ pub use files::{copy_dir, list_files};
 pub use pack::{COURSE_PACK, Pack, is_pack, write_packs};
 pub use sections::convert_sections;
 
-/// The source directories of the page and core packages. Both are needed because they are nested only in a checkout.
+/// The source directories of the packages that have files for the site. They are nested only in a checkout.
 #[derive(Debug)]
 pub struct Sources {
     pub page: PathBuf,
     pub core: PathBuf,
-}
-
-impl Sources {
-    pub fn new(page: impl Into<PathBuf>, core: impl Into<PathBuf>) -> Self {
-        Self { page: page.into(), core: core.into() }
-    }
+    pub view: PathBuf,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +53,7 @@ pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> 
 
     let docs_dir = sources.page.join("docs");
     article::write(&docs_dir, site, profile)?;
-    let listings = fs::read_to_string(sources.core.join(listings::PATH))?;
+    let listings = fs::read_to_string(sources.view.join(listings::PATH))?;
     manual::write(&docs_dir, &listings, site, profile)?;
 
     let index_path = site.join("index.html");

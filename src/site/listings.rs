@@ -2,12 +2,12 @@
 
 use anyhow::{Result, ensure};
 
-/// The path of the listings in the core package.
-pub(crate) const PATH: &str = "view/code/listings.txt";
+/// The path of the listings in the package `monscope-view`.
+pub(crate) const PATH: &str = "panels/code/listings.txt";
 
 /// Returns the link's text, if the line consists of a link to the listings.
 pub(crate) fn parse_link(line: &str) -> Option<&str> {
-    line.trim_end().strip_circumfix('[', &format!("](../src/core/{PATH})"))
+    line.trim_end().strip_circumfix('[', &format!("](../src/view/{PATH})"))
 }
 
 /// Returns a line with only its edition and Ceph's branch ids, unless it exists only while an election rule is off.

@@ -15,7 +15,9 @@ fn main() -> Result<()> {
     let is_full_site = required_var("TRUNK_PROFILE")? == "release" || env::var_os("MONSCOPE_FULL_SITE").is_some();
     let profile = if is_full_site { Profile::Release } else { Profile::Debug };
 
-    assemble(&Sources::new(&source_dir, source_dir.join("src/core")), &site_dir, profile)?;
+    let crates_dir = source_dir.join("src");
+    let sources = Sources { page: source_dir.clone(), core: crates_dir.join("core"), view: crates_dir.join("view") };
+    assemble(&sources, &site_dir, profile)?;
     if profile == Profile::Release {
         write_packs(&site_dir)?;
         finish_site(&source_dir, &site_dir)?;

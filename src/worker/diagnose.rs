@@ -2,10 +2,10 @@
 
 use js_sys::{Date, Promise, Uint8Array};
 use monscope_core::input::instant::Instant;
-use monscope_core::page_url::Symptom;
 use monscope_core::text::{Lang, Phrase};
 use monscope_diagnosis::evidence::logs::TimeDefaults;
 use monscope_diagnosis::troubleshoot::{Outcome, Session};
+use monscope_view::page_url::Symptom;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;

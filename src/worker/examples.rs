@@ -1,6 +1,6 @@
 //! One example for each symptom: the output of real monitors, copied from `tests/diagnosis/faults`.
 
-use monscope_core::page_url::Symptom;
+use monscope_view::page_url::Symptom;
 
 macro_rules! files {
     ($folder:literal: $($name:literal)+) => {

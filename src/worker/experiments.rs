@@ -4,7 +4,7 @@ use monscope_core::experiment::{Found, Scan, Search, SearchSpec, Sweep, SweepSpe
 use monscope_core::mon::MonId;
 use monscope_core::scenario::{self, Scripted};
 use monscope_core::text::Lang;
-use monscope_core::view::action_text::{ActionForm, describe_action};
+use monscope_view::wording::action_text::{ActionForm, describe_action};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 

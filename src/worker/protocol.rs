@@ -4,8 +4,8 @@
 
 use monscope_core::experiment::{SearchSpec, SweepSpec, Tally};
 use monscope_core::mon::Time;
-use monscope_core::page_url::Symptom;
 use monscope_diagnosis::troubleshoot::Outcome;
+use monscope_view::page_url::Symptom;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -9,9 +9,9 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
-use monscope_core::view::Source;
-use monscope_core::view::comparison::ComparisonSummary;
-use monscope_core::view::recording::Recording;
+use monscope_view::source::Source;
+use monscope_view::source::recording::Recording;
+use monscope_view::wording::comparison::ComparisonSummary;
 
 fn story(slug: &str) -> Scenario {
     find(slug).expect("a story").scenario()

@@ -9,9 +9,9 @@ use monscope_core::mon::{Span, Time};
 use monscope_core::player::{Breakpoint, ExpectationStatus, Player};
 use monscope_core::scenario::{Question, Scenario, When};
 use monscope_core::text::Lang;
-use monscope_core::view::narration::lane_count;
 use monscope_site::localize_lesson;
 use monscope_test_support::cases::scaled;
+use monscope_view::stage::narration::lane_count;
 
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 

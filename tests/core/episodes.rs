@@ -21,11 +21,11 @@ use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::scenario::gallery;
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::captions::caption;
-use monscope_core::view::episodes::row::{ChipKind, episode_chips};
-use monscope_core::view::episodes::{EpisodeText, repair_label};
-use monscope_core::view::phase_bar::{PhaseBar, SegmentKind};
 use monscope_test_support::dice::Dice;
+use monscope_view::episodes::captions::caption;
+use monscope_view::episodes::row::{ChipKind, episode_chips};
+use monscope_view::episodes::{EpisodeText, repair_label};
+use monscope_view::timeline::phase_bar::{PhaseBar, SegmentKind};
 
 fn play_until(text: &str, seconds: u64) -> Player {
     let mut player = Player::new(read(&text.replace("; ", "\n")).unwrap_or_else(|error| panic!("{text}: {error}")));

@@ -9,9 +9,9 @@ use monscope_core::scenario::gallery::{FIRST, GALLERY, Group, find, first};
 use monscope_core::scenario::{Scenario, When};
 use monscope_core::sim::Action;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::verdict::verdict;
 use monscope_test_support::cases::scaled;
+use monscope_view::stage::scene_of_player::gather;
+use monscope_view::stage::verdict::verdict;
 
 fn read_story(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));

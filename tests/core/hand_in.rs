@@ -1,18 +1,18 @@
 //! A run that is shared from a task fails its expectations exactly if the task was not solved.
 
-use monscope_core::editor::Draft;
 use monscope_core::input::read;
 use monscope_core::lesson::{Command, GoalVerdict, Lesson, MAX_GOAL_STEPS, Phase, TaskStatus};
 use monscope_core::lint::{Linter, Severity};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario::Scenario;
-use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
-use monscope_core::view::menu::cut_off;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
+use monscope_view::editor::Draft;
+use monscope_view::share::{Opening, Sender, Shared};
+use monscope_view::stage::menu::cut_off;
 
 use crate::course::lessons;
 

@@ -12,8 +12,8 @@ use monscope_core::player::phases::{PhaseKind, Phases};
 use monscope_core::scenario::gallery;
 use monscope_core::sim::{Action, EventKind, How};
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::captions;
-use monscope_core::view::phase_bar::{PhaseBar, SegmentKind};
+use monscope_view::episodes::captions;
+use monscope_view::timeline::phase_bar::{PhaseBar, SegmentKind};
 
 const FRAME_US: u64 = 16_000;
 

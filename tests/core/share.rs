@@ -1,20 +1,20 @@
 //! A shared scenario plays the same events as the sender's run.
 
-use monscope_core::editor::Draft;
-use monscope_core::figure::spec::FigureSpec;
 use monscope_core::input::read;
 use monscope_core::lesson::{Command, Lesson, Phase};
 use monscope_core::mon::{ElectionRule, MonId, Span, Time};
-use monscope_core::page_url::AddressBar;
 use monscope_core::player::Player;
-use monscope_core::scenario::Scenario;
-use monscope_core::scenario::gallery::{self, GALLERY};
-use monscope_core::share::{Opening, Sender, Shared, file_errors};
+use monscope_core::scenario::gallery::GALLERY;
+use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Action, Event};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::menu::cut_off;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
+use monscope_view::editor::Draft;
+use monscope_view::figure::spec::FigureSpec;
+use monscope_view::page_url::AddressBar;
+use monscope_view::share::{Opening, Sender, Shared, file_errors};
+use monscope_view::stage::menu::cut_off;
 
 use crate::course::lessons;
 

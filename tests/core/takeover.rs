@@ -4,11 +4,11 @@ use monscope_core::experiment::Comparison;
 use monscope_core::input::read;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::gallery::{self, GALLERY};
-use monscope_core::scenario::{By, Scenario};
+use monscope_core::scenario::gallery::GALLERY;
+use monscope_core::scenario::{By, Scenario, gallery};
 use monscope_core::sim::Action;
-use monscope_core::view::menu::cut_off;
 use monscope_test_support::dice::Dice;
+use monscope_view::stage::menu::cut_off;
 
 use crate::course::lessons;
 

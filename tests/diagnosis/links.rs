@@ -8,15 +8,15 @@ use monscope_core::lesson::Lesson;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{Setting, Settings};
-use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::text::Lang;
-use monscope_core::view::Source;
-use monscope_core::view::recording::Replay;
-use monscope_core::view::stage::provenance::EvidenceLevel;
 use monscope_diagnosis::evidence::observation::Evidence;
 use monscope_diagnosis::findings::{Options, QuorumState};
 use monscope_diagnosis::report::diagnose;
 use monscope_diagnosis::troubleshoot::recording::of_report;
+use monscope_view::share::{Opening, Sender, Shared};
+use monscope_view::source::Source;
+use monscope_view::source::recording::Replay;
+use monscope_view::stage::provenance::EvidenceLevel;
 
 use super::{load, pasted, read};
 

@@ -4,13 +4,13 @@ use std::fs;
 
 use monscope_core::mon::{State, Time};
 use monscope_core::text::Lang;
-use monscope_core::view::recording::Recording;
-use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::layout::{Layout, StageViewport};
-use monscope_core::view::stage::provenance::EvidenceLevel;
 use monscope_diagnosis::findings::{Confidence, QuorumState, Severity};
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::Outcome;
+use monscope_view::source::recording::Recording;
+use monscope_view::stage::display::StagePicture;
+use monscope_view::stage::layout::{Layout, StageViewport};
+use monscope_view::stage::provenance::EvidenceLevel;
 
 use super::page::{build_case, run_session};
 use super::{File, diagnose_files, fixture_path, load};

@@ -7,9 +7,9 @@ use flate2::read::GzDecoder;
 use monscope_core::input;
 use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
-use monscope_core::view::recording::Recording;
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::Variant;
+use monscope_view::source::recording::Recording;
 use serde_json::Value;
 
 use super::page::build_case;

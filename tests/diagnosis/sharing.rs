@@ -1,14 +1,14 @@
 //! What a link, an embed or an export reveals about a real cluster, and how its names are replaced.
 
-use monscope_core::editor::Draft;
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Scenario, parse};
-use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
 use monscope_diagnosis::troubleshoot::{Case, SimulationKind};
+use monscope_view::editor::Draft;
+use monscope_view::share::{Opening, Sender, Shared};
 
 use super::page::build_case;
 use super::{File, diagnose_files, fixture_path, load, pasted};

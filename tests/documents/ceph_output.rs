@@ -12,8 +12,8 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::syntax::{Data, Value, json};
 use monscope_core::sim::{Action, Starts};
 use monscope_core::text::Lang;
-use monscope_core::view::inspect::ceph_output::{Command, print as print_ceph_output};
 use monscope_diagnosis::files::open_document;
+use monscope_view::panels::inspect::ceph_output::{Command, print as print_ceph_output};
 
 use super::text::open;
 

@@ -7,7 +7,7 @@ use monscope_core::mon::Options;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
 use monscope_core::text::glossary::Term;
-use monscope_core::view::wording::english_catalogs;
+use monscope_view::wording::english_catalogs;
 
 /// Each fact, with lower-case wordings that contradict it.
 const FALSE_CLAIMS: &[(&str, &[&str])] = &[

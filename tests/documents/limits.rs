@@ -7,13 +7,13 @@ use flate2::Compression;
 use flate2::write::ZlibEncoder;
 use monscope_core::input::{FILE_MAX, read};
 use monscope_core::mon::{MonId, Time};
-use monscope_core::page_url::PageUrl;
 use monscope_core::player::Player;
 use monscope_core::scenario::limits::*;
 use monscope_core::scenario::links::share_link::read_valid_lines;
 use monscope_core::scenario::syntax::DEPTH_MAX;
 use monscope_core::sim::Action;
 use monscope_core::sim::limits::{FLIGHTS_MAX, MAX_EVENTS_PER_SECOND};
+use monscope_view::page_url::PageUrl;
 
 use super::links::read_link;
 

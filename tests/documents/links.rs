@@ -6,7 +6,6 @@ use flate2::Compression;
 use flate2::write::ZlibEncoder;
 use monscope_core::input::read;
 use monscope_core::mon::{MonId, Time};
-use monscope_core::page_url::{AddressBar, PageUrl};
 use monscope_core::player::api::json_lines::line;
 use monscope_core::player::{Player, Target};
 use monscope_core::scenario::links::page_options::{MonRef, Panel, Theme};
@@ -14,6 +13,7 @@ use monscope_core::scenario::links::share_link::read_valid_lines;
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::scenario::{ENGINE, gallery};
 use monscope_core::sim::Action;
+use monscope_view::page_url::{AddressBar, PageUrl};
 
 /// Uses the same format as the browser: zlib.
 fn compress(text: &str) -> Vec<u8> {

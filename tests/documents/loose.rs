@@ -1,8 +1,8 @@
 //! Scenarios with informal syntax, and how release `18415e13` parsed them.
 
 use monscope_core::input::source_errors::source_errors;
-use monscope_core::page_url::PageUrl;
 use monscope_diagnosis::files::{document_text, open_document};
+use monscope_view::page_url::PageUrl;
 use serde_json::Value;
 
 use super::text::read;

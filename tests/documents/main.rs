@@ -3,8 +3,6 @@
 
 mod advice;
 mod anonymize;
-#[path = "../support/arbitrary.rs"]
-mod arbitrary;
 mod ceph_output;
 mod claims;
 mod corrupted;
@@ -29,6 +27,3 @@ mod surroundings;
 mod text;
 mod translations;
 mod troubleshooting;
-
-// For `arbitrary`, which is written as a module of the core.
-use monscope_core::{mon, scenario, sim};

@@ -7,10 +7,10 @@ use std::path::Path;
 use monscope_core::input::read;
 use monscope_core::mon::release::options::{OPTIONS, Unit};
 use monscope_core::mon::{Options, Span, Time};
-use monscope_core::page_url::AddressBar;
 use monscope_core::player::{Breakpoint, ExpectationStatus, Player};
 use monscope_core::scenario::{gallery, read_conditions};
 use monscope_core::text::{Lang, parse_catalog};
+use monscope_view::page_url::AddressBar;
 
 const GRAMMAR_PATH: &str = "docs/scenarios.md";
 

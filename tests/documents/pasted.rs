@@ -4,7 +4,6 @@ use monscope_core::mon::{Edition, MonId, Time};
 use monscope_core::scenario::{Origin, RankOrder, ReportedLeader, Scenario};
 use monscope_core::sim::{MonSpec, Starts};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::stage::provenance::EvidenceLevel;
 use monscope_diagnosis::evidence::document_evidence;
 use monscope_diagnosis::evidence::observation::Evidence;
 use monscope_diagnosis::files::open_document;
@@ -12,6 +11,7 @@ use monscope_diagnosis::findings::Options;
 use monscope_diagnosis::report;
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::recording::of_report;
+use monscope_view::stage::provenance::EvidenceLevel;
 
 use super::advice::diagnose;
 use super::text::{check_cases, load, load_cases, open, read, read_error};

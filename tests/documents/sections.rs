@@ -4,8 +4,8 @@ use std::path::Path;
 
 use monscope_core::scenario::parse;
 use monscope_core::text::Lang;
-use monscope_core::view::manual::{Block, Section, Topic};
 use monscope_site::convert_sections;
+use monscope_view::learn::manual::{Block, Section, Topic};
 
 use super::troubleshooting::GUIDE_TITLES;
 

@@ -1,9 +1,9 @@
 //! Tests that an embed snippet keeps its text in a page that declares no encoding.
 
-use monscope_core::page_url::PageUrl;
-use monscope_core::page_url::embed::snippet;
 use monscope_core::scenario::gallery::GALLERY;
-use monscope_core::scenario::links::hosting::Host;
+use monscope_view::page_url::PageUrl;
+use monscope_view::page_url::embed::snippet;
+use monscope_view::page_url::hosting::Host;
 
 const NOTE: &str = "naïve 选举 🗳";
 

@@ -1,7 +1,5 @@
 //! Random scenarios in random accepted spellings must mean the same to every entry point.
 
-use monscope_core::editor::Draft;
-use monscope_core::figure::spec::FigureSpec;
 use monscope_core::input::read;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::format::text::outline::{TokenRole, highlight_tokens};
@@ -9,10 +7,11 @@ use monscope_core::scenario::links::share_link::read_valid_lines;
 use monscope_core::scenario::syntax::{DocError, Number, parse_time};
 use monscope_diagnosis::evidence::Reader;
 use monscope_diagnosis::files::open_document;
+use monscope_test_support::arbitrary::scenario;
+use monscope_view::editor::Draft;
+use monscope_view::figure::spec::FigureSpec;
 use proptest::prelude::*;
 use proptest::test_runner::{RngSeed, TestRng};
-
-use crate::arbitrary::scenario;
 
 struct Speller(TestRng);
 

@@ -1,6 +1,5 @@
 //! A scenario's text is read as it is, or refused: in code fences, in an email, and beside Ceph's output.
 
-use monscope_core::editor::Draft;
 use monscope_core::input;
 use monscope_core::input::source_errors::{source_errors, status_warnings};
 use monscope_core::scenario::Scenario;
@@ -8,6 +7,7 @@ use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
 use monscope_diagnosis::evidence::{Reader, Reading};
 use monscope_diagnosis::files::{document_text, open_document};
+use monscope_view::editor::Draft;
 
 use super::text::read;
 

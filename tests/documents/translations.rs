@@ -7,7 +7,7 @@ use std::path::Path;
 use monscope_core::input;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::{Lang, Phrase, parse_catalog};
-use monscope_core::view::wording::english_catalogs;
+use monscope_view::wording::english_catalogs;
 
 /// Whether a template has words or punctuation outside its placeholders.
 fn needs_translation(template: &str) -> bool {

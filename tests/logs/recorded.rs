@@ -6,16 +6,16 @@ use std::rc::Rc;
 
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::text::Lang;
-use monscope_core::view::draw::svg;
-use monscope_core::view::image::{ImageOptions, picture_of};
-use monscope_core::view::recording::{Recording, Replay};
-use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::layout::{Layout, StageViewport};
-use monscope_core::view::stage::provenance::EvidenceLevel;
-use monscope_core::view::timeline::{SUB, Scale};
-use monscope_core::view::{Direction, SkipUnit, Source, image};
 use monscope_diagnosis::evidence::logs::TimeDefaults;
 use monscope_diagnosis::troubleshoot::{Outcome, Session};
+use monscope_view::draw::svg;
+use monscope_view::export::image::{self, ImageOptions, picture_of};
+use monscope_view::source::recording::{Recording, Replay};
+use monscope_view::source::{Direction, SkipUnit, Source};
+use monscope_view::stage::display::StagePicture;
+use monscope_view::stage::layout::{Layout, StageViewport};
+use monscope_view::stage::provenance::EvidenceLevel;
+use monscope_view::timeline::{SUB, Scale};
 
 use super::load;
 

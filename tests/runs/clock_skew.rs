@@ -6,8 +6,9 @@ use monscope_core::mon::{ClockOffset, LeaseState, MonId, Span, State, Time, Time
 use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::sim::{Action, Event, EventKind};
 use monscope_core::text::Lang;
-use monscope_core::view::inspect::{self, ceph_output};
-use monscope_core::view::{log, menu, why};
+use monscope_view::panels::inspect::ceph_output;
+use monscope_view::panels::{inspect, log, why};
+use monscope_view::stage::menu;
 
 const LEADER: u8 = 0;
 const PEON: u8 = 2;

@@ -7,8 +7,8 @@ use monscope_core::player::Player;
 use monscope_core::sim::Action;
 use monscope_core::sim::limits::{Limit, MAX_EVENTS_PER_SECOND};
 use monscope_core::text::Lang;
-use monscope_core::view::Source;
-use monscope_core::view::stage::headline::stage_verdict;
+use monscope_view::source::Source;
+use monscope_view::stage::headline::stage_verdict;
 
 const PROBE_LOOP: &str = "monitors 3\nlatency 0ms\nat 5s quorum exit c\nat 15s boot d";
 const ELECTION_LOOP: &str = "monitors 3\nlatency 0ms\nat 0s filter a - c victory";

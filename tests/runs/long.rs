@@ -6,9 +6,9 @@ use monscope_core::player::{Player, Target};
 use monscope_core::scenario::Scenario;
 use monscope_core::sim::{Action, EVENTS_KEPT, EventId, EventKind, HELD_MAX, MARKS_KEPT};
 use monscope_core::text::Lang;
-use monscope_core::view::log::{Filter, Kinds, Log, LogRow};
-use monscope_core::view::timeline::{Facts, facts_of};
-use monscope_core::view::why::explain;
+use monscope_view::panels::log::{Filter, Kinds, Log, LogRow};
+use monscope_view::panels::why::explain;
+use monscope_view::timeline::{Facts, facts_of};
 
 fn secs(s: u64) -> Time {
     Time::ZERO + Span::from_secs(s)

@@ -8,7 +8,7 @@ use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::settings::{Group, Kind, Setting, Settings};
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
-use monscope_core::view::wording::settings::{setting_description, setting_label};
+use monscope_view::wording::settings::{setting_description, setting_label};
 
 fn built_in(slug: &str) -> Scenario {
     input::read(find(slug).expect("a built-in scenario").text).expect("a scenario")

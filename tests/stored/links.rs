@@ -4,7 +4,7 @@ use std::io::Read;
 
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use flate2::read::ZlibDecoder;
-use monscope_core::page_url::AddressBar;
+use monscope_view::page_url::AddressBar;
 
 use crate::fixture::load;
 

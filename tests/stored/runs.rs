@@ -6,10 +6,10 @@ use std::path::Path;
 use monscope_core::experiment::Comparison;
 use monscope_core::input::exported_page::exported_scenario;
 use monscope_core::lesson::LessonPath;
-use monscope_core::page_url::{AddressBar, PageUrl};
 use monscope_core::player::ExpectationStatus;
 use monscope_core::{Player, Scenario, Span, Time, input};
 use monscope_site::localize_lesson;
+use monscope_view::page_url::{AddressBar, PageUrl};
 use serde_json::{Value, json};
 
 use crate::fixture::{self, Fixture};

@@ -3,18 +3,18 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-use monscope_core::editor::Draft;
-use monscope_core::editor::store::DraftStore;
 use monscope_core::lesson::Progress;
-use monscope_core::page_url::PageUrl;
-use monscope_core::storage::{Area, Backend, FORMER_PROGRESS_KEY, PROGRESS_KEY, Storage};
 use monscope_core::text::{Lang, stable_hash};
-use monscope_core::view::practice::Practice;
 use monscope_core::{Player, input, scenario};
+use monscope_view::editor::Draft;
+use monscope_view::editor::store::DraftStore;
+use monscope_view::learn::practice::Practice;
+use monscope_view::page_url::PageUrl;
+use monscope_view::storage::{Area, Backend, FORMER_PROGRESS_KEY, PROGRESS_KEY, Storage};
 use serde_json::{Value, json};
 
-use crate::fixture::{self, Fixture};
-use crate::runs;
+use crate::fixture::Fixture;
+use crate::{fixture, runs};
 
 type Entries = RefCell<BTreeMap<String, String>>;
 

@@ -1,25 +1,24 @@
-//! Generates random scenarios. The core's unit tests and `tests/documents` include this file, and provide its imports.
+//! Generates random scenarios. The core's unit tests include this file.
 
-use proptest::collection::vec;
-use proptest::prelude::*;
-use proptest::sample::{Index, select, subsequence};
-
-use crate::mon::branches::BRANCHES;
-use crate::mon::release::feature::RELEASES;
-use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{
+use monscope_core::mon::branches::BRANCHES;
+use monscope_core::mon::release::feature::RELEASES;
+use monscope_core::mon::release::options::{OPTIONS, Unit};
+use monscope_core::mon::{
     self, ClockOffset, Edition, ElectionRule, Features, Kind, LeaseState, MonId, Options, Rank, Release, RulesOff,
     Span, State, Time,
 };
-use crate::scenario::format::keywords;
-use crate::scenario::lesson::Translations;
-use crate::scenario::{
+use monscope_core::scenario::format::keywords;
+use monscope_core::scenario::lesson::Translations;
+use monscope_core::scenario::{
     Answer, By, Concept, Condition, Every, Expect, Hide, Loop, Note, Origin, Overlay, Question, RankOrder,
     ReportedLeader, Scenario, Scripted, Then, When, action_name, limits,
 };
-use crate::sim::{
+use monscope_core::sim::{
     Action, HealLink, How, MessageOp, MessageRef, MonSpec, Network, Session, Share, Starts, default_addr, default_name,
 };
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::{Index, select, subsequence};
 
 fn arb_micros(max_us: u64) -> impl Strategy<Value = u64> {
     prop_oneof![
@@ -195,7 +194,7 @@ fn clear_loss(action: &mut Action) {
     }
 }
 
-pub(crate) fn arb_action(mon_count: usize) -> BoxedStrategy<Action> {
+pub fn arb_action(mon_count: usize) -> BoxedStrategy<Action> {
     let actions_without_link = prop_oneof![
         Just(Action::Boot(Vec::new())),
         arb_mons(mon_count).prop_map(Action::Boot),
@@ -354,7 +353,7 @@ fn arb_origin(mon_count: usize) -> impl Strategy<Value = Origin> {
     ]
 }
 
-pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
+pub fn scenario() -> impl Strategy<Value = Scenario> {
     arb_monitors().prop_flat_map(|monitors| {
         let mon_count = monitors.len();
         let rank_order = prop_oneof![Just(RankOrder::ByAddress), Just(RankOrder::AsListed)];

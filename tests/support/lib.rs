@@ -1,6 +1,8 @@
 //! Code shared by monscope's tests, benchmarks and examples. Modules that read fixtures are native only.
 
 #[cfg(not(target_arch = "wasm32"))]
+pub mod arbitrary;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod branches;
 pub mod cases;
 pub mod cluster;

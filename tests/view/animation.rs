@@ -15,11 +15,11 @@ use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
-use monscope_core::view::animation::slides::SlideDeck;
-use monscope_core::view::animation::{AnimationOptions, busiest, exceeds_keyframes, record_animation, whole_story};
-use monscope_core::view::comparison::labels;
-use monscope_core::view::draw::Form;
-use monscope_core::view::draw::animation::{AnimatedElement, Animation, ColorSource, Track, svg};
+use monscope_view::draw::Form;
+use monscope_view::draw::animation::{AnimatedElement, Animation, ColorSource, Track, svg};
+use monscope_view::export::animation::slides::SlideDeck;
+use monscope_view::export::animation::{AnimationOptions, busiest, exceeds_keyframes, record_animation, whole_story};
+use monscope_view::wording::comparison::labels;
 
 use super::image::theme;
 

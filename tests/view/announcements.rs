@@ -7,7 +7,7 @@ use monscope_core::player::{Player, Target};
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
-use monscope_core::view::announcements::Announcer;
+use monscope_view::stage::announcements::Announcer;
 
 /// Plays a run and collects its announcements.
 struct Listener {

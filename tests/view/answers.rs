@@ -8,8 +8,8 @@ use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::{By, Scenario};
 use monscope_core::sim::{Action, EventKind};
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::{EpisodeText, captions};
-use monscope_core::view::why::effects;
+use monscope_view::episodes::{EpisodeText, captions};
+use monscope_view::panels::why::effects;
 
 fn scenario(slug: &str) -> Scenario {
     find(slug).expect("a scenario of the gallery").scenario()

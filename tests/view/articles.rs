@@ -1,7 +1,7 @@
 //! The search for the articles that Learn links to.
 
 use monscope_core::text::Lang;
-use monscope_core::view::article::Article;
+use monscope_view::learn::article::Article;
 
 fn search(query: &str, lang: Lang) -> Vec<String> {
     Article::search(query, lang).into_iter().map(|article| article.path(lang)).collect()

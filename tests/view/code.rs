@@ -9,11 +9,11 @@ use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::Lang;
-use monscope_core::view::code::{CodeFunction, CodeLine, DecisionCode, Listings};
-use monscope_core::view::wording::branch_texts;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 use monscope_test_support::transcript;
+use monscope_view::panels::code::{CodeFunction, CodeLine, DecisionCode, Listings};
+use monscope_view::wording::branch_texts;
 
 pub(crate) const FAILOVER: &str = "monitors 5\nlatency 40ms\nat 10s kill a";
 
@@ -362,7 +362,7 @@ fn failed_assertion_in_paxos_is_shown_and_explained() {
 
 #[test]
 fn listing_that_contradicts_the_recorded_path_is_not_shown() {
-    let text = include_str!("../../src/core/view/code/listings.txt").replace("if rank < from:", "if rank > from:");
+    let text = include_str!("../../src/view/panels/code/listings.txt").replace("if rank < from:", "if rank > from:");
     let player = play(FAILOVER, 20);
     let event = last_event(&player, 2, Branch::Propose7a).id;
     let decision = DecisionCode::new(&Listings::parse(&text), &player, event, Lang::En).expect("a decision");

@@ -6,12 +6,12 @@ use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
-use monscope_core::view::Source;
-use monscope_core::view::animation::slides::SlideDeck;
-use monscope_core::view::animation::{AnimationOptions, record_animation};
-use monscope_core::view::comparison::labels;
-use monscope_core::view::draw::animation::AnimatedElement;
-use monscope_core::view::draw::{Form, Picture, Shape};
+use monscope_view::draw::animation::AnimatedElement;
+use monscope_view::draw::{Form, Picture, Shape};
+use monscope_view::export::animation::slides::SlideDeck;
+use monscope_view::export::animation::{AnimationOptions, record_animation};
+use monscope_view::source::Source;
+use monscope_view::wording::comparison::labels;
 
 use super::animation::options;
 

@@ -7,16 +7,16 @@ use monscope_core::player::phases::Phases;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Concept, ConceptSet, Hide, Scenario, gallery};
 use monscope_core::text::Lang;
-use monscope_core::view::animation::{AnimationOptions, record_animation};
-use monscope_core::view::draw::animation::AnimatedElement;
-use monscope_core::view::draw::{Form, Shape};
-use monscope_core::view::image::{ImageOptions, Window, picture_with_phases};
-use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::headline::stage_verdict;
-use monscope_core::view::stage::in_motion::MovingParts;
-use monscope_core::view::stage::layout::{Layout, StageViewport};
-use monscope_core::view::stage::reveal::reveal_highlights;
-use monscope_core::view::stage::scene::Scene;
+use monscope_view::draw::animation::AnimatedElement;
+use monscope_view::draw::{Form, Shape};
+use monscope_view::export::animation::{AnimationOptions, record_animation};
+use monscope_view::export::image::{ImageOptions, Window, picture_with_phases};
+use monscope_view::stage::display::StagePicture;
+use monscope_view::stage::headline::stage_verdict;
+use monscope_view::stage::in_motion::MovingParts;
+use monscope_view::stage::layout::{Layout, StageViewport};
+use monscope_view::stage::reveal::reveal_highlights;
+use monscope_view::stage::scene::Scene;
 
 /// These sizes select different levels of detail for the labels.
 const SIZES: [(f32, f32); 4] = [(900.0, 480.0), (620.0, 300.0), (360.0, 240.0), (240.0, 150.0)];

@@ -9,11 +9,11 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
-use monscope_core::view::animation::busiest;
-use monscope_core::view::draw::svg;
-use monscope_core::view::image::{ImageOptions, Window, ring};
-use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::thumbnail::entry_thumbnail;
+use monscope_view::draw::svg;
+use monscope_view::export::animation::busiest;
+use monscope_view::export::image::{ImageOptions, Window, ring};
+use monscope_view::export::thumbnail::entry_thumbnail;
+use monscope_view::stage::scene_of_player::gather;
 
 fn render_svg(text: &str, dark: bool) -> String {
     let scenario = input::read(text).expect("a valid scenario");

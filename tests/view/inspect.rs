@@ -8,8 +8,8 @@ use monscope_core::mon::{Branch, MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
-use monscope_core::view::inspect::ceph_output::{Command, print};
-use monscope_core::view::inspect::{FieldRow, FieldSnapshot, Inspect, inspect, latest};
+use monscope_view::panels::inspect::ceph_output::{Command, print};
+use monscope_view::panels::inspect::{FieldRow, FieldSnapshot, Inspect, inspect, latest};
 use serde_json::Value;
 
 fn player_at(slug: &str, until_ms: u64) -> Player {

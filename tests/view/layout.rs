@@ -1,12 +1,12 @@
 //! The cluster view's layout: at every size, nothing is clipped and nothing overlaps a label.
 
 use monscope_core::text::Lang;
-use monscope_core::view::draw::Anchor;
-use monscope_core::view::image;
-use monscope_core::view::stage::display::{DrawnMonitor, StagePicture};
-use monscope_core::view::stage::label::Detail;
-use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
-use monscope_core::view::stage::scene::Scene;
+use monscope_view::draw::Anchor;
+use monscope_view::export::image;
+use monscope_view::stage::display::{DrawnMonitor, StagePicture};
+use monscope_view::stage::label::Detail;
+use monscope_view::stage::layout::{Layout, Rect, StageViewport};
+use monscope_view::stage::scene::Scene;
 
 use super::scenes;
 
@@ -147,10 +147,10 @@ fn every_monitor_is_drawn_even_in_a_tiny_area() {
 
 #[test]
 fn held_messages_are_drawn_as_one_count_for_each_link() {
-    use monscope_core::view::draw::svg;
-    use monscope_core::view::stage::in_motion::MovingParts;
-    use monscope_core::view::stage::scene_of_player::gather;
     use monscope_core::{Player, Time, parse_scenario};
+    use monscope_view::draw::svg;
+    use monscope_view::stage::in_motion::MovingParts;
+    use monscope_view::stage::scene_of_player::gather;
 
     let mut player = Player::new(parse_scenario("monitors 3\nat 5s cut 0 - 1").expect("a scenario"));
     player.advance_to(Time::from_ms(14_000));
@@ -172,7 +172,7 @@ fn held_messages_are_drawn_as_one_count_for_each_link() {
 fn a_phone_shows_each_state_and_epoch() {
     let mut player = monscope_core::Player::new(monscope_core::scenario::gallery::first());
     player.advance_to(monscope_core::Time::from_ms(26_000));
-    let scene = monscope_core::view::stage::scene_of_player::gather(&player);
+    let scene = monscope_view::stage::scene_of_player::gather(&player);
     let picture = StagePicture::new(&scene, &lay_out(&scene, (360.0, 250.0)), Lang::En);
     let label = |id: usize| picture.monitors[id].label.lines.iter().map(|line| line.line.text()).collect::<Vec<_>>();
     assert_eq!([label(1), label(2)], [["mon.b", "leader", "epoch 6"], ["mon.c", "peon", "epoch 6"]]);

@@ -2,9 +2,9 @@
 
 use monscope_core::mon::Kind;
 use monscope_core::text::Lang;
-use monscope_core::view::draw::glyph;
-use monscope_core::view::stage::symbols::LegendSection;
-use monscope_core::view::wording::kind_name;
+use monscope_view::draw::glyph;
+use monscope_view::stage::symbols::LegendSection;
+use monscope_view::wording::kind_name;
 
 fn entries(lang: Lang) -> Vec<(String, String)> {
     LegendSection::all(lang).into_iter().flat_map(|section| section.entries).collect()

@@ -1,7 +1,5 @@
 //! The text of the event log and of the verdict (the headline and its details).
 
-use monscope_test_support::cluster;
-
 use cluster::scenario;
 use monscope_core::mon::branches::VOTE;
 use monscope_core::mon::{Edition, MonId, Strategy, Time};
@@ -9,9 +7,10 @@ use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
-use monscope_core::view::log;
-use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::verdict::verdict;
+use monscope_test_support::cluster;
+use monscope_view::panels::log;
+use monscope_view::stage::scene_of_player::gather;
+use monscope_view::stage::verdict::verdict;
 
 fn five_monitors() -> Scenario {
     scenario(5, 21)

@@ -1,4 +1,4 @@
-//! Tests of `monscope_core::view`: the pictures, text and screen reader announcements of a run.
+//! Tests of `monscope_view`: the pictures, text and screen reader announcements of a run.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod animation;

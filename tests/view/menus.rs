@@ -9,10 +9,10 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::sim::{Action, EventKind, MessageOp, Session};
 use monscope_core::text::Lang;
-use monscope_core::view::action_text::{ActionForm, describe_action};
-use monscope_core::view::inspect::flight;
-use monscope_core::view::menu::{Item, ItemEffect, Menu};
-use monscope_core::view::{log, menu};
+use monscope_view::panels::inspect::flight;
+use monscope_view::panels::log;
+use monscope_view::stage::menu::{self, Item, ItemEffect, Menu};
+use monscope_view::wording::action_text::{ActionForm, describe_action};
 
 fn read_built_in(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));

@@ -11,14 +11,14 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::Lang;
-use monscope_core::view::log;
-use monscope_core::view::narration::{highlighted_monitor, icon_state};
-use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::layout::{Layout, StageViewport};
-use monscope_core::view::stage::scene::Scene;
-use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::verdict::verdict;
-use monscope_core::view::why::explain;
+use monscope_view::panels::log;
+use monscope_view::panels::why::explain;
+use monscope_view::stage::display::StagePicture;
+use monscope_view::stage::layout::{Layout, StageViewport};
+use monscope_view::stage::narration::{highlighted_monitor, icon_state};
+use monscope_view::stage::scene::Scene;
+use monscope_view::stage::scene_of_player::gather;
+use monscope_view::stage::verdict::verdict;
 
 const LANGS: [Lang; 2] = [Lang::En, Lang::Zh];
 

@@ -9,9 +9,9 @@ use monscope_core::player::{Clock, ExpectationStatus, Player};
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::sim::{Action, How};
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::EpisodeText;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::cluster;
+use monscope_view::episodes::EpisodeText;
 
 const A: MonId = MonId(0);
 const B: MonId = MonId(1);

@@ -5,11 +5,11 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Overlay;
 use monscope_core::text::Lang;
-use monscope_core::view::draw::Form;
-use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::in_motion::MovingParts;
-use monscope_core::view::stage::layout::{Layout, StageViewport};
-use monscope_core::view::stage::scene_of_player::gather;
+use monscope_view::draw::Form;
+use monscope_view::stage::display::StagePicture;
+use monscope_view::stage::in_motion::MovingParts;
+use monscope_view::stage::layout::{Layout, StageViewport};
+use monscope_view::stage::scene_of_player::gather;
 
 const LAPTOP: (f32, f32) = (860.0, 480.0);
 const PHONE: (f32, f32) = (360.0, 240.0);

@@ -7,9 +7,9 @@ use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};
 use monscope_core::sim::Event;
 use monscope_core::text::Lang;
-use monscope_core::view::practice::PracticeCommand::{Answer, Back, Continue, Finish, Reveal};
-use monscope_core::view::practice::{Practice, PracticeQuestion};
-use monscope_core::view::stage::scene_of_player::gather;
+use monscope_view::learn::practice::PracticeCommand::{Answer, Back, Continue, Finish, Reveal};
+use monscope_view::learn::practice::{Practice, PracticeQuestion};
+use monscope_view::stage::scene_of_player::gather;
 
 use crate::code::{FAILOVER, play, random_scenario};
 

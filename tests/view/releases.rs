@@ -1,14 +1,15 @@
 //! Choosing and naming the simulated release, and the caveats about older releases.
 
-use monscope_core::input;
 use monscope_core::mon::{MonId, Strategy, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::settings::{Setting, Settings};
-use monscope_core::scenario::{self, Scenario, gallery};
+use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
-use monscope_core::view::inspect::ceph_output::{Command, print};
-use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::{Source, caption, comparison};
+use monscope_core::{input, scenario};
+use monscope_view::panels::inspect::ceph_output::{Command, print};
+use monscope_view::source::Source;
+use monscope_view::stage::scene_of_player::gather;
+use monscope_view::wording::{caption, comparison};
 
 const NAMED_SCENARIOS: [(&str, &str); 9] = [
     ("", "Luminous"),
@@ -190,7 +191,7 @@ fn the_verdict_and_health_detail_report_a_netsplit_from_squid_on() {
         let player = play(&cut_link_in(release), 60);
         let lines = print(&player, MonId(0), Command::HealthDetail).expect("mon.a is running");
         assert_eq!(lines.into_iter().map(|line| line.text).collect::<Vec<_>>().join("\n"), expected, "{release}");
-        let sentence = monscope_core::view::verdict::verdict(&gather(&player), player.now(), Lang::En).since.text();
+        let sentence = monscope_view::stage::verdict::verdict(&gather(&player), player.now(), Lang::En).since.text();
         assert_eq!(sentence.contains("MON_NETSPLIT"), expected == warning, "{release}: {sentence}");
     }
 }

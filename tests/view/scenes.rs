@@ -3,7 +3,7 @@
 use monscope_core::mon::{Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
 use monscope_core::scenario::By;
 use monscope_core::sim::Action;
-use monscope_core::view::stage::scene::{ActionScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
+use monscope_view::stage::scene::{ActionScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
 
 const NOW: Time = Time(25_482_000);
 /// How long each message is in flight.

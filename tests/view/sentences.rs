@@ -1,7 +1,7 @@
 //! Punctuation and counts are consistent across the English catalogs and the built-in scenarios.
 
 use monscope_core::scenario::gallery;
-use monscope_core::view::wording::english_catalogs;
+use monscope_view::wording::english_catalogs;
 
 #[test]
 fn apostrophes_are_ascii() {

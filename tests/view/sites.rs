@@ -1,13 +1,13 @@
 //! The named regions of sites in the cluster view.
 
-use monscope_core::figure::layout::figure_layout;
 use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
-use monscope_core::view::draw::Form;
-use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
-use monscope_core::view::stage::scene_of_player::gather;
 use monscope_core::{Player, Time, parse_scenario};
+use monscope_view::draw::Form;
+use monscope_view::figure::layout::figure_layout;
+use monscope_view::stage::display::StagePicture;
+use monscope_view::stage::layout::{Layout, Rect, StageViewport};
+use monscope_view::stage::scene_of_player::gather;
 
 use crate::layout::{check_scene, label_bounds};
 

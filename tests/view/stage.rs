@@ -3,16 +3,18 @@
 use monscope_core::mon::{Kind, MonId};
 use monscope_core::scenario::gallery;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::draw::{Form, Shape, glyph};
-use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::in_motion::MovingParts;
-use monscope_core::view::stage::label::{Detail, LabelContext, extent};
-use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
-use monscope_core::view::stage::partition::PartitionControls;
-use monscope_core::view::stage::scene::Scene;
-use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::{Source, image, log};
 use monscope_core::{Player, Time, parse_scenario};
+use monscope_view::draw::{Form, Shape, glyph};
+use monscope_view::export::image;
+use monscope_view::panels::log;
+use monscope_view::source::Source;
+use monscope_view::stage::display::StagePicture;
+use monscope_view::stage::in_motion::MovingParts;
+use monscope_view::stage::label::{Detail, LabelContext, extent};
+use monscope_view::stage::layout::{Layout, Rect, StageViewport};
+use monscope_view::stage::partition::PartitionControls;
+use monscope_view::stage::scene::Scene;
+use monscope_view::stage::scene_of_player::gather;
 
 const LAPTOP: (f32, f32) = (950.0, 516.0);
 const PHONE: (f32, f32) = (360.0, 244.0);

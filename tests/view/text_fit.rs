@@ -9,14 +9,14 @@ use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::{Lang, Role};
-use monscope_core::view::animation::slides::SlideDeck;
-use monscope_core::view::animation::{AnimationOptions, busiest, record_animation};
-use monscope_core::view::draw::animation::{AnimatedElement, Track};
-use monscope_core::view::draw::{Anchor, Form, Point, Shape};
-use monscope_core::view::image::{self, ImageOptions, Window};
-use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions};
-use monscope_core::view::stage::scene::Scene;
 use monscope_site::localize_lesson;
+use monscope_view::draw::animation::{AnimatedElement, Track};
+use monscope_view::draw::{Anchor, Form, Point, Shape};
+use monscope_view::export::animation::slides::SlideDeck;
+use monscope_view::export::animation::{AnimationOptions, busiest, record_animation};
+use monscope_view::export::image::{self, ImageOptions, Window};
+use monscope_view::panels::sequence::{Sequence, SequenceLayout, SequenceOptions};
+use monscope_view::stage::scene::Scene;
 
 use super::animation::options;
 

@@ -8,11 +8,11 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::sim::{Action, Event, EventKind, How};
 use monscope_core::text::Lang;
-use monscope_core::view::draw::text_width::text_width;
-use monscope_core::view::draw::{Anchor, svg};
-use monscope_core::view::phase_bar::PhaseBar;
-use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::timeline::{
+use monscope_view::draw::text_width::text_width;
+use monscope_view::draw::{Anchor, svg};
+use monscope_view::stage::scene_of_player::gather;
+use monscope_view::timeline::phase_bar::PhaseBar;
+use monscope_view::timeline::{
     Delivery, Facts, Flight, LabelStyle, Layer, MarkKind, Picture, RelatedEvents, SUB, Scale, TimelineView,
     TimelineViewport, ZOOM_ONE, facts_of,
 };

@@ -2,7 +2,7 @@
 
 use monscope_core::mon::{Span, Time};
 use monscope_core::scenario::gallery::GALLERY;
-use monscope_core::view::timeline::{SUB, Scale, ZOOM_ONE};
+use monscope_view::timeline::{SUB, Scale, ZOOM_ONE};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 

@@ -5,11 +5,11 @@ use std::num::NonZeroU32;
 use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::sim::EventId;
 use monscope_core::text::Lang;
-use monscope_core::view::draw::svg;
-use monscope_core::view::image::{ImageOptions, Window, ring};
-use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::layout::Layout;
-use monscope_core::view::timeline::{
+use monscope_view::draw::svg;
+use monscope_view::export::image::{ImageOptions, Window, ring};
+use monscope_view::stage::display::StagePicture;
+use monscope_view::stage::layout::Layout;
+use monscope_view::timeline::{
     Delivery, Facts, Flight, Folding, Landmark, MarkKind, Notes, Scale, Step, TimelineView, TimelineViewport, ZOOM_ONE,
 };
 
@@ -37,7 +37,7 @@ fn a_monitor_in_an_unknown_state_shows_a_question_mark() {
 fn an_unknown_epoch_is_not_announced_as_zero() {
     let mut scene = scenes::scene("unknown", 5);
     (scene.monitors[4].rank, scene.monitors[4].epoch) = (None, None);
-    let viewport = monscope_core::view::stage::layout::StageViewport {
+    let viewport = monscope_view::stage::layout::StageViewport {
         width: 864.0,
         height: 564.0,
         text_scale: 0.9,
@@ -51,7 +51,7 @@ fn an_unknown_epoch_is_not_announced_as_zero() {
 #[test]
 fn a_filtered_link_names_the_messages_that_it_drops() {
     let scene = scenes::scene("unknown", 5);
-    let viewport = monscope_core::view::stage::layout::StageViewport {
+    let viewport = monscope_view::stage::layout::StageViewport {
         width: 864.0,
         height: 564.0,
         text_scale: 0.9,

@@ -8,8 +8,8 @@ use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::why::{self, Answer, Reached, Row, Why};
-use monscope_core::view::wording::branch_texts;
+use monscope_view::panels::why::{self, Answer, Reached, Row, Why};
+use monscope_view::wording::branch_texts;
 
 fn play_built_in(name: &str, seed: Option<u64>, until_ms: u64) -> Player {
     let mut scenario = read_built_in(name);

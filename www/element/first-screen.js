@@ -21,7 +21,7 @@ const CROWN = "M-13 0V-2L-15-13L-7.5-7.5L0-16L7.5-7.5L15-13L13-2V0Z";
 /** @typedef {{ x: number, y: number, r: number }} Circle */
 
 /**
- * Approximates src/core/view/stage/ring_layout.rs. tests/e2e/first-screen.test.mjs compares the two.
+ * Approximates src/view/stage/ring_layout.rs. tests/e2e/first-screen.test.mjs compares the two.
  * @param {number} width
  * @param {number} height
  * @returns {Circle[]}

@@ -20,7 +20,7 @@ const LABELS = {
   zh: { modes: ["学习", "沙盒", "故障排查"], loading: "正在加载…", start: "开始" },
 };
 const OFF = /^(0|false|no|off)$/;
-/** Any of these turns the first screen off; see `opens_first_screen` in src/core/page_url/opening.rs. */
+/** Any of these turns the first screen off; see `opens_first_screen` in src/view/page_url/opening.rs. */
 const FULL_PAGE_PARAMS = "t autoplay panel show event embed present mode practice".split(" ");
 const PANELS = /why|code|sequence|inspect|log/;
 

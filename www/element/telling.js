@@ -67,12 +67,12 @@ export async function fetchScenario(url, language) {
   throw new Error(`${url}: ${message.replace("{line}", String(validText.split(/\r*\n|\r/).length))}`);
 }
 
-/** The punctuation that is copied with a link in a sentence, as in src/core/page_url/punctuation.rs. */
+/** The punctuation that is copied with a link in a sentence, as in src/view/page_url/punctuation.rs. */
 const FINAL_MARKS = /([^=&])(?:[.,;:!?)\]'`]|%(?:3E|22|27|60|E2%80%[9A].|E3%80%[89].|EF%BC%(?:8.|9[A-F])))+(?=&|$)/gi;
 
 /**
  * The parameters of the standalone page, for what is fetched and shown before the wasm has loaded. Only the wasm can
- * tell which values are valid, so an exported web page starts with its own; see src/core/page_url.
+ * tell which values are valid, so an exported web page starts with its own; see src/view/page_url.
  * @returns {Map<string, string>}
  */
 export function pageParams() {

@@ -1,5 +1,5 @@
 // Paints a display list on a canvas. It is given numbers and words only, so that it can do so on a thread of its own
-// (see apart.js). `src/core/view/draw/canvas.rs` says what they mean.
+// (see apart.js). `src/view/draw/canvas.rs` says what they mean.
 const TAU = 2 * Math.PI;
 
 /** How many numbers stand before the first shape, and before the places of a shape. */

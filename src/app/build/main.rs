@@ -23,7 +23,7 @@ fn site_expression(out_dir: &Path) -> Result<String> {
         return Ok(omitted_site_expression("build or install it again without `--no-default-features`"));
     }
 
-    let sources = Sources::new(env::var("DEP_MONSCOPE_PAGE_ROOT")?, env::var("DEP_MONSCOPE_CORE_ROOT")?);
+    let sources = Sources { page: package_dir("page")?, core: package_dir("core")?, view: package_dir("view")? };
     let site_dir = out_dir.join("site");
     if site_dir.exists() {
         fs::remove_dir_all(&site_dir)?;
@@ -55,8 +55,8 @@ fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<String> {
     for source_path in wasm::SOURCE_PATHS {
         rerun_if_changed(&sources.page.join(source_path));
     }
-    for (_, source_dir) in wasm::page_dependencies(sources)? {
-        rerun_if_changed(&source_dir);
+    for name in wasm::PAGE_DEPENDENCIES {
+        rerun_if_changed(&package_dir(name)?);
     }
 
     let is_optimized = wasm::build(sources, site_dir, out_dir)?;
@@ -97,6 +97,11 @@ fn file_table_expression(files: Vec<(String, PathBuf)>) -> String {
 fn omitted_site_expression(advice: &str) -> String {
     let message = format!("this build of monscope does not include the page\n{advice}");
     format!("monscope_cli::Site::omitted({message:?})")
+}
+
+/// Returns the source directory of `monscope-NAME`, which that package's build script exports.
+fn package_dir(name: &str) -> Result<PathBuf> {
+    Ok(env::var(format!("DEP_MONSCOPE_{}_ROOT", name.to_uppercase()))?.into())
 }
 
 fn rerun_if_changed(path: &Path) {

@@ -26,6 +26,9 @@ pub(crate) const SOURCE_PATHS: [&str; 10] = [
     "src/page",
 ];
 
+/// The monscope crates that the page depends on, without their prefix.
+pub(crate) const PAGE_DEPENDENCIES: [&str; 5] = ["mon", "sim", "core", "view", "diagnosis"];
+
 const IS_QUICK_BUILD: bool = cfg!(feature = "quick-page");
 
 /// The Cargo profile for the wasm build. Both choices are defined in the page's manifest.
@@ -41,17 +44,6 @@ const SORT_FUNCTIONS_FLAG: &str = "--reorder-functions-by-name";
 /// Environment variables that configure the native build, and so are cleared for the wasm build.
 const NATIVE_BUILD_ENV_VARS: [&str; 5] =
     ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS", "RUSTC_WORKSPACE_WRAPPER", "RUSTC_WRAPPER", "CLIPPY_ARGS"];
-
-/// Returns the name and source directory of each monscope crate that the page depends on.
-pub(crate) fn page_dependencies(sources: &Sources) -> Result<[(&'static str, PathBuf); 3]> {
-    let diagnosis_dir = env::var("DEP_MONSCOPE_DIAGNOSIS_ROOT")?;
-    let mon_dir = env::var("DEP_MONSCOPE_MON_ROOT")?;
-    Ok([
-        ("monscope-core", sources.core.clone()),
-        ("monscope-diagnosis", diagnosis_dir.into()),
-        ("monscope-mon", mon_dir.into()),
-    ])
-}
 
 pub(crate) fn is_target_installed() -> Result<bool> {
     let output = Command::new(env::var("RUSTC")?).args(["--print", "target-libdir", "--target", TARGET]).output()?;
@@ -134,8 +126,9 @@ fn cargo_build_command(sources: &Sources, out_dir: &Path) -> Result<Command> {
     fs::write(&manifest_path, fs::read_to_string(&manifest_path)? + "\n[workspace]\n")?;
 
     cargo.current_dir(page_copy);
-    for (name, source_dir) in page_dependencies(sources)? {
-        cargo.arg("--config").arg(format!("patch.crates-io.{name}.path={source_dir:?}"));
+    for name in PAGE_DEPENDENCIES {
+        let source_dir = crate::package_dir(name)?;
+        cargo.arg("--config").arg(format!("patch.crates-io.monscope-{name}.path={source_dir:?}"));
     }
     Ok(cargo)
 }

@@ -1,21 +1,21 @@
 //! Passes one figure and its links to the core.
 
 use encoding_rs::UTF_8;
-use monscope_core::figure::check::{Finding, FindingKind, check_figure, check_scenario};
-use monscope_core::figure::links::LinkAttributes;
 use monscope_core::input;
 use monscope_core::input::source_errors::source_errors;
-use monscope_core::page_url::PageUrl;
 use monscope_core::text::Lang;
 use monscope_diagnosis::files::check_encoding;
+use monscope_view::figure::check::{Finding, FindingKind, check_figure, check_scenario};
+use monscope_view::figure::links::LinkAttributes;
+use monscope_view::page_url::PageUrl;
 
 use super::dom::{Node, NodeData};
 use super::fences::{FIGURE_BLOCK, SCOPE_BLOCK};
 use super::links::link_text;
 use super::markup::Figure;
 use super::results::{FigureResult, LinkResult, Problem, ProblemKind};
-use super::urls::{self, Resolver};
-use super::{content, text, typos};
+use super::urls::Resolver;
+use super::{content, text, typos, urls};
 
 pub(super) fn check(figure: &Figure, links: &[Node], resolver: &Resolver, lang: Lang) -> FigureResult {
     let describe = |link: &Node| LinkResult { text: link_text(*link), line: link.value().line(), caption: None };

@@ -2,7 +2,7 @@
 
 use std::path::{Component, Path, PathBuf};
 
-use monscope_core::scenario::links::hosting::EMBED_FOLDER;
+use monscope_view::page_url::hosting::EMBED_FOLDER;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, percent_encode};
 use url::Url;
 

@@ -1,9 +1,9 @@
 //! Tests of `monscope lab` that run without Ceph. For tests with real monitors, see `tests/ceph/test_lab.py`.
 
-use std::io::{self, ErrorKind, Read, Write};
+use std::io::{ErrorKind, Read, Write};
 use std::net::{IpAddr, SocketAddr, TcpListener, TcpStream};
 use std::time::Duration;
-use std::{fs, thread};
+use std::{fs, io, thread};
 
 use monscope_core::experiment::Comparison;
 use monscope_core::experiment::real_run::{RealEvent, RealRun};
@@ -12,16 +12,16 @@ use monscope_core::input::read;
 use monscope_core::mon::{Edition, MonId, Rank, Span, State, Time};
 use monscope_core::player::Player;
 use monscope_core::sim::Action;
-use monscope_core::view::recording::Recording;
 use monscope_diagnosis::files::open_document;
+use monscope_view::source::recording::Recording;
 use serde_json::json;
 
-use super::expect::{self, Status};
+use super::expect::Status;
 use super::plan::Plan;
 use super::relay::Relay;
 use super::report::LabReport;
 use super::runner::{Step, Trial, slow_start_warning};
-use super::{ceph, compare, history, logs};
+use super::{ceph, compare, expect, history, logs};
 
 fn try_parse_plan(text: &str) -> Result<Plan, String> {
     let scenario = open_document(text.as_bytes()).expect("a scenario").scenario;

@@ -5,12 +5,12 @@ use std::fs;
 use std::path::Path;
 
 use monscope_core::text::escape_xml;
-use monscope_core::view::draw::Palette;
+use monscope_view::draw::Palette;
 
 use super::theme;
 use crate::error::{Error, Result};
-use crate::output;
-use crate::own_files::{self, Checksum, Existing};
+use crate::own_files::{Checksum, Existing};
+use crate::{output, own_files};
 
 /// The attribute of the root element that has the checksum of a slide's file name and markup.
 const CHECKSUM_ATTRIBUTE: &str = "data-monscope-slide";

@@ -1,7 +1,7 @@
 //! The page's colors, for pictures that are rendered without a browser.
 
-use monscope_core::view::draw::{HUES, Palette};
 use monscope_page::THEME_CSS;
+use monscope_view::draw::{HUES, Palette};
 
 /// Returns the default value of a CSS custom property in the theme's style sheet.
 fn default_value(name: &str) -> &'static str {

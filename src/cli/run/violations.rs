@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use monscope_core::player::Player;
 use monscope_core::sim::{Event, Property};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::inspect::names::Names;
+use monscope_view::wording::names::Names;
 
 /// The first violation of each invariant, and the number of its violations. A long run's trace does not keep them.
 #[derive(Default)]

@@ -4,14 +4,14 @@ use std::borrow::Cow;
 use std::io::{self, Write};
 use std::path::Path;
 
-use monscope_core::page_url::PageUrl;
-use monscope_core::scenario::links::hosting::{EMBED_FOLDER, Host};
 use monscope_site::{COURSE_PACK, Pack};
+use monscope_view::page_url::PageUrl;
+use monscope_view::page_url::hosting::{EMBED_FOLDER, Host};
 
 use super::packs::UpdatedSite;
-use super::previews::{self, Preview};
+use super::previews::Preview;
 use super::update::{NewFile, Update};
-use super::{Site, figures};
+use super::{Site, figures, previews};
 use crate::error::Result;
 use crate::output;
 

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use monscope_core::lesson::{LessonPath, lesson_names, pack_course};
-use monscope_core::share::file_errors;
 use monscope_core::text::Lang;
 use monscope_diagnosis::files::document_text;
 use monscope_site::Pack;
+use monscope_view::share::file_errors;
 
 use super::update::Update;
 use crate::error::{Error, Result};

@@ -3,9 +3,9 @@
 use monscope_core::experiment::{Bin, Distribution, Tally, Variant};
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase, escape_xml};
-use monscope_core::view::draw::svg::tenths;
-use monscope_core::view::draw::text_width::text_width;
-use monscope_core::view::histogram::HistogramAxis;
+use monscope_view::draw::svg::tenths;
+use monscope_view::draw::text_width::text_width;
+use monscope_view::panels::histogram::HistogramAxis;
 
 use super::{SweepResults, format_rounded_seconds};
 use crate::{theme, values};

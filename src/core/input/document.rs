@@ -65,7 +65,7 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
 }
 
 /// Parses a scenario, but not Ceph output.
-pub(crate) fn parse_scenario_only(document: &str, read: Reader) -> Result<Scenario, DocError> {
+pub fn parse_scenario_only(document: &str, read: Reader) -> Result<Scenario, DocError> {
     without_quoting_keys(document, |text| scenario::parse_with(text, read))
 }
 
@@ -128,7 +128,7 @@ pub fn parse_document(text: &str) -> Result<Document, DocError> {
 }
 
 /// Returns an error if a text has both statements and status output.
-pub(crate) fn statements_beside_status(text: &str) -> Option<DocError> {
+pub fn statements_beside_status(text: &str) -> Option<DocError> {
     let (found_scenario, outputs) = find_or_derive_scenario(text);
     mixed_input_error(text, &found_scenario, &outputs)
 }

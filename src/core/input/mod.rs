@@ -11,5 +11,5 @@ pub mod source_errors;
 pub mod timestamp;
 
 pub use document::{Document, FILE_MAX, mask_secret_keys, parse_document, read, read_object};
-pub(crate) use document::{parse_scenario_only, statements_beside_status};
+pub use document::{parse_scenario_only, statements_beside_status};
 pub use scenario_text::is_lone_sentence;

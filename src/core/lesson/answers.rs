@@ -55,7 +55,7 @@ pub fn answer_labels(scenario: &Scenario, question_index: usize, lang: Lang) -> 
 }
 
 /// Prefixes an answer with the letter of the choice at `index`, by which a class votes.
-pub(crate) fn with_letter(index: Option<usize>, answer: &str, lang: Lang) -> String {
+pub fn with_letter(index: Option<usize>, answer: &str, lang: Lang) -> String {
     let Some(letter) = index.and_then(|index| ('A'..='Z').nth(index)) else { return answer.to_owned() };
     Phrase::AnswerLettered.with("letter", letter.to_string()).with("answer", answer).text(lang)
 }
@@ -208,8 +208,8 @@ impl<'a> LabeledQuestion<'a> {
 /// The `detail` of the element's `monscope-answer` event. The question and answer are untranslated.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct AnswerReport {
-    pub(crate) at_ms: f64,
-    pub(crate) question: String,
+    pub at_ms: f64,
+    pub question: String,
     /// The chosen answer, or `None` if the learner revealed the correct answer instead of choosing.
     pub answer: Option<String>,
     pub right: bool,

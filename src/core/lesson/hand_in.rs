@@ -9,14 +9,14 @@ use crate::text::Lang;
 /// Maximum number of simulation steps for checking a goal, so that a long run does not freeze the page.
 pub const MAX_GOAL_STEPS: usize = 500_000;
 
-pub(crate) struct HandIn {
-    pub(crate) scenario: Scenario,
-    pub(crate) is_solved: bool,
+pub struct HandIn {
+    pub scenario: Scenario,
+    pub is_solved: bool,
 }
 
 impl Lesson {
     /// Returns the attempt at the open task, if there is one.
-    pub(crate) fn hand_in(&self, player: &Player) -> Option<HandIn> {
+    pub fn hand_in(&self, player: &Player) -> Option<HandIn> {
         let attempt = self.task_attempt.as_ref()?;
         let status = attempt.status(player);
         let is_solved = status == TaskStatus::Solved;
@@ -68,7 +68,7 @@ fn scenario_of_attempt(player: &Player, question_index: usize) -> Scenario {
 }
 
 /// An action by the user would void every later expectation, and a failed task would then pass.
-pub(crate) fn make_actions_ordinary(scenario: &mut Scenario) {
+pub fn make_actions_ordinary(scenario: &mut Scenario) {
     for entry in &mut scenario.script {
         entry.by = By::Author;
     }
@@ -130,7 +130,7 @@ pub(super) fn play_to_goal(scenario: &Scenario, max_steps: usize) -> Player {
 }
 
 /// Returns the moment at which the goal is checked, if `scenario` has the form of a run that was shared from a task.
-pub(crate) fn goal_time(scenario: &Scenario) -> Option<Time> {
+pub fn goal_time(scenario: &Scenario) -> Option<Time> {
     let at = scenario.expects.first()?.when.time();
     let is_hand_in = scenario.engine.is_some()
         && scenario.notes.is_empty()

@@ -25,14 +25,14 @@ mod tests;
 
 use std::collections::BTreeMap;
 
-pub(crate) use answers::with_letter;
+pub use answers::with_letter;
 pub use answers::{AnswerLabel, AnswerReport, Verdict, answer_labels};
 pub use bookmark::adapt_bookmark;
 pub(crate) use choice::answer_texts;
 pub use course::{LessonPath, lesson_names, pack_course};
 pub use goal_verdict::GoalVerdict;
 pub use hand_in::MAX_GOAL_STEPS;
-pub(crate) use hand_in::{HandIn, goal_time, make_actions_ordinary};
+pub use hand_in::{HandIn, goal_time, make_actions_ordinary};
 pub use progress::Progress;
 pub use steps::Step;
 pub use task::TaskStatus;
@@ -151,7 +151,7 @@ impl Lesson {
         self.first_unanswered_step().is_some()
     }
 
-    pub(crate) const fn is_in_task(&self) -> bool {
+    pub const fn is_in_task(&self) -> bool {
         self.task_attempt.is_some()
     }
 
@@ -188,7 +188,7 @@ impl Lesson {
         self.task_attempt.is_none() && player.user_action_count() == 0
     }
 
-    pub(crate) fn solution(&self) -> Option<&Solution> {
+    pub fn solution(&self) -> Option<&Solution> {
         self.task_attempt.as_ref()?.solution.as_ref()
     }
 

@@ -158,7 +158,7 @@ impl LearnEntry {
 
     /// Returns the simulated time of the thumbnail. A lesson uses its first question's time, because a later image
     /// could reveal an answer.
-    pub(crate) fn thumbnail_time(&self) -> Time {
+    pub fn thumbnail_time(&self) -> Time {
         match self {
             Self::Lesson(_) | Self::Exported { .. } => {
                 let Some(scenario) = self.loaded_scenario() else { return MAX_THUMBNAIL_TIME };
@@ -173,7 +173,7 @@ impl LearnEntry {
     }
 
     /// Returns the scenario of an entry that is not compiled in, once it is loaded.
-    pub(crate) fn loaded_scenario(&self) -> Option<&Scenario> {
+    pub fn loaded_scenario(&self) -> Option<&Scenario> {
         match self {
             Self::Lesson(lesson) => lesson.scenario.as_deref(),
             Self::Exported { scenario, .. } => Some(scenario),

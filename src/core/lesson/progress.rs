@@ -90,7 +90,7 @@ impl Progress {
     }
 
     /// Combines two stored objects. Where both have a first guess, that of `earlier` counts.
-    pub(crate) fn merge(earlier: &str, later: &str) -> String {
+    pub fn merge(earlier: &str, later: &str) -> String {
         let mut merged = Self::parse(later, "");
         merged.records.extend(Self::parse(earlier, "").records);
         merged.to_json()

@@ -24,11 +24,11 @@ pub enum TaskStatus {
 
 /// The last action before the goal was reached, and the time from that action to the goal.
 #[derive(Clone, Debug)]
-pub(crate) struct Solution {
-    pub(crate) action: Scripted,
-    pub(crate) elapsed: Span,
+pub struct Solution {
+    pub action: Scripted,
+    pub elapsed: Span,
     /// The part of `elapsed` in which map updates were blocked.
-    pub(crate) blocked_duration: Span,
+    pub blocked_duration: Span,
 }
 
 /// A moment in the learner's run.

@@ -9,20 +9,20 @@ use crate::text::{LocalizedText, Phrase};
 
 /// The conditions of `data-expect`, or of an `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Claim {
+pub struct Claim {
     pub(crate) text: String,
     pub(crate) is_negated: bool,
     pub(crate) conditions: Vec<Condition>,
 }
 
 impl Claim {
-    pub(crate) fn parse(text: &str, scenario: &Scenario) -> Result<Self, DocError> {
+    pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, DocError> {
         let (is_negated, conditions) = read_conditions(text, scenario)?;
         Ok(Self { text: text.to_owned(), is_negated, conditions })
     }
 
     /// Evaluates the claim at the position of `player`.
-    pub(crate) fn check(&self, player: &Player) -> Result<(), LocalizedText> {
+    pub fn check(&self, player: &Player) -> Result<(), LocalizedText> {
         let all_hold = player.satisfies_all(&self.conditions);
         let is_true = if self.is_negated { !all_hold } else { all_hold };
         if is_true { Ok(()) } else { Err(self.refutation(player)) }

@@ -1,7 +1,7 @@
 //! The one list of an author's mistakes, which the editor, the exports, `run` and `check` all report.
 
 mod answers;
-pub(crate) mod claim;
+pub mod claim;
 mod expectations;
 mod tasks;
 
@@ -36,13 +36,13 @@ impl Linter {
     }
 
     /// `controls` are the actions that a figure offers to its reader.
-    pub(crate) fn with_controls(text: &str, scenario: &Scenario, controls: &[Action]) -> Self {
+    pub fn with_controls(text: &str, scenario: &Scenario, controls: &[Action]) -> Self {
         // A built-in scenario and status output have no statements to point to.
         let tree = syntax_tree(text).unwrap_or_else(no_statements);
         Self::from_tree(&tree, scenario, controls)
     }
 
-    pub(crate) fn from_tree(tree: &Value, scenario: &Scenario, controls: &[Action]) -> Self {
+    pub fn from_tree(tree: &Value, scenario: &Scenario, controls: &[Action]) -> Self {
         let mut mistakes = find_mistakes(scenario, tree, controls);
         mistakes.extend(answers::check(scenario, tree));
         let tasks = TaskChecks::new(scenario, tree, &mut mistakes);
@@ -98,7 +98,7 @@ impl Linter {
     }
 
     /// Whether an error has been found so far.
-    pub(crate) fn has_errors(&self) -> bool {
+    pub fn has_errors(&self) -> bool {
         self.mistakes().iter().any(|mistake| mistake.severity == Severity::Error)
     }
 

@@ -179,7 +179,7 @@ impl Clock {
     }
 
     /// Returns the number of steps due after another `real_us` of stepped playback.
-    pub(crate) fn steps_due(&mut self, real_us: u64) -> u64 {
+    pub fn steps_due(&mut self, real_us: u64) -> u64 {
         self.slowdown = 1;
         self.frame_elapsed_us += real_us;
 

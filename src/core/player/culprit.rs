@@ -73,7 +73,7 @@ fn name(player: &Player, mon: MonId) -> &str {
 }
 
 /// Formats a duration exactly, in the syntax of a scenario.
-pub(crate) fn seconds(span: Span) -> String {
+pub fn seconds(span: Span) -> String {
     let micros = span.as_micros();
     let digits = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
     [digits.trim_end_matches('0').trim_end_matches('.'), "s"].concat()

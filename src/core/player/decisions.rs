@@ -60,7 +60,7 @@ impl Player {
 
     /// Searches a copy of the run for the next matching event. Gives up at an unanswered question, after ten minutes,
     /// or sooner in a busy run.
-    pub(crate) fn find_ahead(&self, mut predicate: impl FnMut(&Event) -> bool) -> Option<Event> {
+    pub fn find_ahead(&self, mut predicate: impl FnMut(&Event) -> bool) -> Option<Event> {
         let deadline = self.now() + MAX_SEARCH_SPAN;
         let deadline = self.question_time().map_or(deadline, |question_at| question_at.min(deadline));
 

@@ -9,7 +9,7 @@ use crate::scenario::Scenario;
 const LEAD_IN_DURATION: Span = Span::from_secs(2);
 
 /// How long the page keeps showing the startup election after the first quorum has formed.
-pub(crate) const SETTLE_TIME: Span = Span::from_secs(2);
+pub const SETTLE_TIME: Span = Span::from_secs(2);
 
 /// A short period that shows the settled cluster before a story's first note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

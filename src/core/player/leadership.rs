@@ -123,7 +123,7 @@ impl Player {
     }
 
     /// Returns the action, if any, that caused each outage so far, oldest first.
-    pub(crate) fn outage_causes(&self) -> impl DoubleEndedIterator<Item = Option<&Action>> {
+    pub fn outage_causes(&self) -> impl DoubleEndedIterator<Item = Option<&Action>> {
         let outages = self.started_periods().iter().filter(|period| period.leader.is_none());
         outages.map(|outage| self.causing_action(outage).map(|entry| &entry.action))
     }

@@ -52,7 +52,7 @@ impl Player {
     }
 
     /// Whether the run has the title and notes of a built-in story, whatever its settings and the user's actions.
-    pub(crate) fn tells_built_in_story(&self) -> bool {
+    pub fn tells_built_in_story(&self) -> bool {
         let has_same_notes = |entry: &Entry| note_identities(&entry.scenario()).eq(note_identities(&self.scenario));
         GALLERY.iter().any(|entry| entry.title() == self.scenario.title && has_same_notes(entry))
     }

@@ -18,7 +18,7 @@ pub mod api;
 mod breakpoints;
 mod clock;
 pub mod conditions;
-pub(crate) mod culprit;
+pub mod culprit;
 mod decisions;
 pub mod episodes;
 mod expectations;
@@ -46,7 +46,7 @@ pub use expectations::{ExpectationStatus, Expectations};
 use history::abandoned_run::AbandonedRun;
 use history::keyframes::{History, Keyframe};
 pub use history::seek::Target;
-pub(crate) use history::seek::is_mark;
+pub use history::seek::is_mark;
 use leadership::LeaderHistory;
 pub use leadership::LeaderTerm;
 use script::Timeline;
@@ -227,7 +227,7 @@ impl Player {
     }
 
     /// Returns how many actions of [`Self::script`] have been applied.
-    pub(crate) const fn applied_action_count(&self) -> usize {
+    pub const fn applied_action_count(&self) -> usize {
         self.timeline.applied_count
     }
 
@@ -263,7 +263,7 @@ impl Player {
     }
 
     /// Returns the approximate size of the keyframes and the events, in bytes.
-    pub(crate) fn weight(&self) -> usize {
+    pub fn weight(&self) -> usize {
         self.history.weight() + self.trace.weight()
     }
 
@@ -279,7 +279,7 @@ impl Player {
     }
 
     /// Starts another scenario. This counts as a fork, so that views discard what they derived from the old run.
-    pub(crate) fn load(&mut self, scenario: Scenario) {
+    pub fn load(&mut self, scenario: Scenario) {
         *self = Self { version: self.version + 1, fork_count: self.fork_count + 1, ..Self::new(scenario) };
     }
 
@@ -476,13 +476,13 @@ impl Player {
     }
 
     /// Returns a player that resumes from the latest keyframe before `event_id`, with tracing enabled.
-    pub(crate) fn replay_before(&self, event_id: u32) -> Self {
+    pub fn replay_before(&self, event_id: u32) -> Self {
         let keyframe = self.history.latest_matching(|keyframe| keyframe.world.last_event() < event_id);
         self.replay_from(keyframe, Trace::default())
     }
 
     /// Returns the time of the next unanswered question, beyond which the run cannot advance.
-    pub(crate) const fn question_time(&self) -> Option<Time> {
+    pub const fn question_time(&self) -> Option<Time> {
         self.stop_conditions.question_at
     }
 
@@ -519,7 +519,7 @@ impl Player {
     }
 
     /// Returns the time of the last event, if a limit has stopped the run.
-    pub(crate) fn stop_time(&self) -> Option<Time> {
+    pub fn stop_time(&self) -> Option<Time> {
         if !self.is_full() {
             return None;
         }

@@ -26,7 +26,7 @@ impl Player {
     }
 
     /// Sets or clears the time beyond which the run cannot advance.
-    pub(crate) const fn set_question_time(&mut self, at: Option<Time>) {
+    pub const fn set_question_time(&mut self, at: Option<Time>) {
         self.stop_conditions.question_at = at;
     }
 
@@ -64,7 +64,7 @@ impl Player {
     }
 
     /// Whether `mon` is a newcomer that only a suspended action, or an answer that was not chosen, would add.
-    pub(crate) fn is_never_added(&self, mon: MonId) -> bool {
+    pub fn is_never_added(&self, mon: MonId) -> bool {
         let is_newcomer = mon.index() >= self.scenario.monmap_size();
         let mentions = |action: &Action| action.monitors().any(|id| id == mon);
         let scripted_actions = self.scenario.script.iter().map(|entry| &entry.action);

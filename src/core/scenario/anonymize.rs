@@ -71,7 +71,7 @@ impl Scenario {
     }
 
     /// Returns a copy with placeholders for the cluster's fsid and for those of monitors from other clusters.
-    pub(crate) fn without_fsids(&self) -> Self {
+    pub fn without_fsids(&self) -> Self {
         let mut scenario = Self { fsid: self.placeholder_fsid(), ..self.clone() };
         let mut other_fsids = Placeholders::new(OTHER_FSID_PREFIX);
         for mon in &mut scenario.monitors {
@@ -87,12 +87,12 @@ impl Scenario {
     }
 
     /// Returns the cluster's fsid, and those of monitors from other clusters.
-    pub(crate) fn fsids(&self) -> impl Iterator<Item = &String> {
+    pub fn fsids(&self) -> impl Iterator<Item = &String> {
         self.fsid.iter().chain(self.monitors.iter().flat_map(|mon| &mon.fsid))
     }
 
     /// Whether the names, addresses, sites and fsids of the monitors are placeholders.
-    pub(crate) fn is_anonymized(&self) -> bool {
+    pub fn is_anonymized(&self) -> bool {
         let is_unchanged = |(mon, anonymized): (&MonSpec, &MonSpec)| {
             mon.addr == anonymized.addr
                 && mon.public_addr == anonymized.public_addr

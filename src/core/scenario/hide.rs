@@ -36,7 +36,7 @@ impl ConceptSet {
     }
 
     /// Iterates in the order of [`Concept::ALL`].
-    pub(crate) fn iter(self) -> impl Iterator<Item = Concept> {
+    pub fn iter(self) -> impl Iterator<Item = Concept> {
         Concept::ALL.into_iter().filter(move |concept| self.contains(*concept))
     }
 }
@@ -64,7 +64,7 @@ impl Scenario {
     }
 
     /// Returns the first time after `now` at which a `hide` line ends.
-    pub(crate) fn next_reveal_time(&self, now: Time) -> Option<Time> {
+    pub fn next_reveal_time(&self, now: Time) -> Option<Time> {
         self.hide.iter().filter_map(|line| line.until).filter(|until| *until > now).min()
     }
 }

@@ -66,7 +66,7 @@ impl Question {
     }
 
     /// Whether the question counts toward the score of first guesses. A question without a correct answer is a poll.
-    pub(crate) fn is_scored(&self) -> bool {
+    pub fn is_scored(&self) -> bool {
         !self.is_task() && self.answers.iter().any(|answer| answer.is_correct)
     }
 
@@ -132,7 +132,7 @@ impl Scenario {
 
     /// Returns the actions of the answer with the given index. `None` selects the first correct answer, whose actions
     /// run unless the learner chooses another.
-    pub(crate) fn answer_script(&self, question_index: usize, answer: Option<usize>) -> &[Scripted] {
+    pub fn answer_script(&self, question_index: usize, answer: Option<usize>) -> &[Scripted] {
         let Some(question) = self.questions.get(question_index) else { return &[] };
         let answer = match answer {
             Some(answer_index) => question.answers.get(answer_index),

@@ -20,7 +20,7 @@ pub mod mistakes;
 mod model;
 mod overlays;
 mod rank_order;
-pub(crate) mod recovery;
+pub mod recovery;
 mod release;
 pub mod settings;
 pub mod syntax;
@@ -34,7 +34,7 @@ pub use model::*;
 pub use overlays::{Overlay, Overlays};
 pub use rank_order::addr_key;
 pub(crate) use rank_order::rank_order;
-pub(crate) use release::{connectivity_caveat, release_note, rule_names, rules_off_notice};
+pub use release::{connectivity_caveat, release_note, rule_names, rules_off_notice};
 pub use variant::Change;
 
 use syntax::{Cursor, DocError, Node, Position, Value};
@@ -46,7 +46,7 @@ use crate::text::Phrase;
 const SAVED_MAX: usize = 32 << 20;
 /// The maximum timestamp in a saved run, in microseconds. It is far above `limits::TIME_MAX`, because an interactive
 /// run can be played past that limit.
-pub(crate) const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
+pub const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
 
 /// Returns the document without its byte order mark if it is in the text format, or `None` if it is JSON. Fails if the
 /// document is empty or too large.
@@ -70,7 +70,7 @@ pub fn parse(document: &str) -> Result<Scenario, DocError> {
     parse_with(document, format::read::read_scenario)
 }
 
-pub(crate) fn parse_with(document: &str, read: format::read::Reader) -> Result<Scenario, DocError> {
+pub fn parse_with(document: &str, read: format::read::Reader) -> Result<Scenario, DocError> {
     if let Some(text) = detect_text_format(document)? {
         let scenario = read(&format::text::parse(text)?).map_err(DocError::without_path)?;
         return Ok(scenario.with_unsolved_comment(text));

@@ -167,7 +167,7 @@ impl Every {
         repetition_count.saturating_mul(1 + self.then.len() as u64)
     }
 
-    pub(crate) fn expand_into(&self, script: &mut Vec<Scripted>) {
+    pub fn expand_into(&self, script: &mut Vec<Scripted>) {
         let mut repetition_start = self.from;
         while repetition_start <= self.to {
             let mut at = repetition_start;

@@ -13,19 +13,19 @@ const MAX_REPARSED_BYTES: usize = 2 << 20;
 
 /// The valid part of a scenario document, and the errors in the rest.
 #[derive(Default)]
-pub(crate) struct PartialParse {
+pub struct PartialParse {
     /// The scenario without the skipped lines. `None` if skipping lines cannot make the text valid.
-    pub(crate) scenario: Option<Scenario>,
+    pub scenario: Option<Scenario>,
     /// The syntax tree that `scenario` was built from. Always `None` for formats other than the text format.
-    pub(crate) tree: Option<Value>,
+    pub tree: Option<Value>,
     /// At most one error per line, sorted by line. Errors without a position come last.
-    pub(crate) errors: Vec<DocError>,
+    pub errors: Vec<DocError>,
     /// The line numbers left out of `scenario`: invalid lines and their continuation lines.
-    pub(crate) skipped_lines: BTreeSet<u32>,
+    pub skipped_lines: BTreeSet<u32>,
 }
 
 /// Parses `document`. In the text format, skips each invalid line and continues, so that all errors are reported.
-pub(crate) fn parse_with_recovery(document: &str) -> PartialParse {
+pub fn parse_with_recovery(document: &str) -> PartialParse {
     let mut partial_parse = PartialParse::default();
     let parse_result = match detect_text_format(document) {
         Ok(Some(text)) => partial_parse.parse_valid_lines(text),

@@ -5,18 +5,18 @@ use crate::mon::{Edition, Release, RulesOff};
 use crate::text::{LocalizedText, Phrase};
 
 /// Returns a caveat if some versions of `release` have bugs in the `connectivity` strategy, which are not simulated.
-pub(crate) fn connectivity_caveat(release: Release) -> Option<Phrase> {
+pub fn connectivity_caveat(release: Release) -> Option<Phrase> {
     (release < Release::TENTACLE).then_some(Phrase::CaveatConnectivity)
 }
 
 /// Lists the names of the rules.
-pub(crate) fn rule_names(rules: RulesOff) -> LocalizedText {
+pub fn rule_names(rules: RulesOff) -> LocalizedText {
     let names: Vec<LocalizedText> = rules.iter().map(|rule| Phrase::RuleName.with("rule", rule.name())).collect();
     LocalizedText::list(names.into_iter(), Phrase::ListAnd)
 }
 
 /// Says that the simulated monitors are not Ceph's, if any rule is off.
-pub(crate) fn rules_off_notice(rules_off: RulesOff) -> Option<LocalizedText> {
+pub fn rules_off_notice(rules_off: RulesOff) -> Option<LocalizedText> {
     let phrase = match rules_off.iter().count() {
         0 => return None,
         1 => Phrase::RuleOffNotice,
@@ -26,7 +26,7 @@ pub(crate) fn rules_off_notice(rules_off: RulesOff) -> Option<LocalizedText> {
 }
 
 /// Says what an experiment simulates: `release` with these rules off.
-pub(crate) fn release_note(release: &str, rules_off: RulesOff) -> LocalizedText {
+pub fn release_note(release: &str, rules_off: RulesOff) -> LocalizedText {
     let note = Phrase::SimulatedRelease.with("release", release);
     match rules_off_notice(rules_off) {
         Some(notice) => Phrase::ReactionWithDetails.with("step", note).with("details", notice),
@@ -51,7 +51,7 @@ impl Scenario {
         self.release_name_in(self.edition)
     }
 
-    pub(crate) fn oldest_release(&self) -> Release {
+    pub fn oldest_release(&self) -> Release {
         let default_release = self.effective_min_release();
         self.monitors.iter().map(|mon| mon.release.unwrap_or(default_release)).min().unwrap_or(default_release)
     }

@@ -34,7 +34,7 @@ pub enum Change {
 
 impl Change {
     /// Returns the action that is added or removed, and its time.
-    pub(crate) const fn action(&self) -> Option<(Time, &Action)> {
+    pub const fn action(&self) -> Option<(Time, &Action)> {
         match self {
             Self::With(at, action) | Self::Without(at, action) => Some((*at, action)),
             _ => None,
@@ -76,7 +76,7 @@ impl Scenario {
     }
 
     /// Returns the time at which the comparison ends, if any.
-    pub(crate) fn compare_until(&self) -> Option<Time> {
+    pub fn compare_until(&self) -> Option<Time> {
         self.compare.iter().find_map(|change| if let Change::Until(until) = change { Some(*until) } else { None })
     }
 
@@ -212,7 +212,7 @@ impl Scenario {
 
     /// Removes `Without` changes whose action is no longer in the script. Removes all `compare` lines if the variant
     /// that they describe is still invalid.
-    pub(crate) fn drop_invalid_comparison(&mut self) {
+    pub fn drop_invalid_comparison(&mut self) {
         if self.compare.is_empty() {
             return;
         }

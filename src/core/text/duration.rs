@@ -4,7 +4,7 @@ use super::{Lang, Phrase, hundredths, tenths};
 use crate::mon::Span;
 
 /// The number that [`Lang::span`] shows, without its unit.
-pub(crate) fn rounded_seconds(span: Span) -> String {
+pub fn rounded_seconds(span: Span) -> String {
     if span < Span::SECOND { hundredths(span.as_micros()) } else { tenths(span.as_micros()) }
 }
 

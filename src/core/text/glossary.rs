@@ -27,11 +27,11 @@ impl Term {
         lang.translate(&self.id(), self.name)
     }
 
-    pub(crate) fn id(&self) -> String {
+    pub fn id(&self) -> String {
         format!("term.{}", self.id)
     }
 
-    pub(crate) fn meaning_id(&self) -> String {
+    pub fn meaning_id(&self) -> String {
         format!("term.{}.meaning", self.id)
     }
 

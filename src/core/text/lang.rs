@@ -17,8 +17,10 @@ macro_rules! catalogs {
     };
 }
 
-// Only the descriptions of decision branches need an English catalog. All other English text is in the Rust source.
-static ENGLISH_CATALOG: LazyLock<Catalog> = LazyLock::new(|| catalog::load(catalogs!("en": branches)));
+/// Only the descriptions of decision branches need an English catalog. All other English text is in the Rust source.
+pub const ENGLISH_BRANCHES: &str = include_str!("locales/en/branches.txt");
+
+static ENGLISH_CATALOG: LazyLock<Catalog> = LazyLock::new(|| catalog::load(&[ENGLISH_BRANCHES]));
 static CHINESE_CATALOG: OnceLock<Catalog> = OnceLock::new();
 
 /// Loads the translations that are compiled into the binary. With the `fetch-catalogs` feature, they are left out of
@@ -89,14 +91,14 @@ impl Lang {
         out
     }
 
-    pub(crate) fn translate<'a>(self, id: &str, english: &'a str) -> &'a str {
+    pub fn translate<'a>(self, id: &str, english: &'a str) -> &'a str {
         match self {
             Self::En => english,
             _ => self.lookup(id).unwrap_or(english),
         }
     }
 
-    pub(crate) fn lookup(self, id: &str) -> Option<&'static str> {
+    pub fn lookup(self, id: &str) -> Option<&'static str> {
         self.catalog()?.get(id).copied()
     }
 

@@ -75,20 +75,20 @@ mod violation;
 mod xml;
 
 pub use catalog::parse_catalog;
-pub(crate) use duration::rounded_seconds;
+pub use duration::rounded_seconds;
 pub use hash::stable_hash;
-pub use lang::{Lang, install_embedded_catalogs};
+pub use lang::{ENGLISH_BRANCHES, Lang, install_embedded_catalogs};
 pub use number::{decimal, tenths, thousandths};
-pub(crate) use number::{hundredths, push_decimal, push_fixed};
-pub(crate) use styled::fill_by;
+pub use number::{hundredths, push_decimal, push_fixed};
+pub use styled::fill_by;
 pub use styled::{Line, Role, Run, Tone};
 pub use template::{Arg, LocalizedText};
 pub(crate) use template::{TemplatePiece, parse_template};
 pub use xml::escape_xml;
-pub(crate) use xml::{escape_markup, escape_text};
+pub use xml::{escape_markup, escape_text};
 
 /// Every phrase table, with the name that its source file and translation file share.
-pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
+pub const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
     ("ceph", ceph::ALL),
     ("cli", cli::ALL),
     ("clock", clock::ALL),
@@ -128,8 +128,8 @@ pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
 /// a placeholder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Phrase {
-    pub(crate) id: &'static str,
-    pub(crate) english: &'static str,
+    pub id: &'static str,
+    pub english: &'static str,
 }
 
 impl Phrase {

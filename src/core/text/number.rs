@@ -4,7 +4,7 @@ pub fn decimal(n: u64) -> String {
     n.to_string()
 }
 
-pub(crate) fn push_decimal(out: &mut String, n: u64) {
+pub fn push_decimal(out: &mut String, n: u64) {
     out.push_str(&n.to_string());
 }
 
@@ -14,7 +14,7 @@ pub fn tenths(us: u64) -> String {
 }
 
 /// Formats microseconds as seconds with two decimals, rounded.
-pub(crate) fn hundredths(us: u64) -> String {
+pub fn hundredths(us: u64) -> String {
     format_fixed_point(us.saturating_add(5_000) / 10_000, 2)
 }
 
@@ -30,7 +30,7 @@ fn format_fixed_point(scaled_value: u64, decimal_places: u32) -> String {
 }
 
 /// Appends `n` as a fixed-point number with `digits` decimals.
-pub(crate) fn push_fixed(out: &mut String, n: u64, digits: u32) {
+pub fn push_fixed(out: &mut String, n: u64, digits: u32) {
     let scale = 10_u64.pow(digits);
     push_decimal(out, n / scale);
     out.push('.');

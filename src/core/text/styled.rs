@@ -21,7 +21,7 @@ named! {
 }
 
 impl Tone {
-    pub(crate) const fn of(state: State) -> Self {
+    pub const fn of(state: State) -> Self {
         match state {
             State::Down => Self::Down,
             State::Probing => Self::Probing,
@@ -71,7 +71,7 @@ impl Line {
         self.0.is_empty()
     }
 
-    pub(crate) fn push(&mut self, role: Role, text: &str) {
+    pub fn push(&mut self, role: Role, text: &str) {
         if text.is_empty() {
             return;
         }
@@ -82,7 +82,7 @@ impl Line {
     }
 
     /// Appends another line, keeping its styles.
-    pub(crate) fn append(&mut self, other: &Self) {
+    pub fn append(&mut self, other: &Self) {
         for run in &other.0 {
             self.push(run.role, &run.text);
         }
@@ -103,7 +103,7 @@ impl LocalizedText {
     }
 
     /// Renders styled text in which `{=tone}` has the color `tone`.
-    pub(crate) fn toned_line(&self, tone: Tone, lang: Lang) -> Line {
+    pub fn toned_line(&self, tone: Tone, lang: Lang) -> Line {
         collect_styled_line(Some(tone), |emit| self.render(lang, emit))
     }
 }
@@ -124,7 +124,7 @@ fn collect_styled_line(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(Te
 ///
 /// A missing value is omitted along with the space before it. Within brackets, the whole section is omitted:
 /// `enough are alive[, {alive} ≥ {needed}]`.
-pub(crate) fn fill_by(template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<String>) -> Line {
+pub fn fill_by(template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<String>) -> Line {
     let mut line = Line::default();
     let mut rest = template;
     while let Some((head, tail)) = rest.split_once('[') {

@@ -27,7 +27,7 @@ impl LocalizedText {
     }
 
     /// Replaces the phrase, and keeps the values.
-    pub(crate) fn map_phrase(self, replace: impl FnOnce(Phrase) -> Phrase) -> Self {
+    pub fn map_phrase(self, replace: impl FnOnce(Phrase) -> Phrase) -> Self {
         Self { phrase: replace(self.phrase), ..self }
     }
 
@@ -58,7 +58,7 @@ impl LocalizedText {
 
     /// Renders the text before and after the unbound `placeholder`, so that the caller can insert its own content
     /// there.
-    pub(crate) fn text_around(&self, placeholder: &str, lang: Lang) -> (String, String) {
+    pub fn text_around(&self, placeholder: &str, lang: Lang) -> (String, String) {
         let mut before = String::new();
         let mut after: Option<String> = None;
         self.render(lang, &mut |piece| match piece {

@@ -2,7 +2,7 @@
 
 /// Escapes an HTML element's text, for a page in any encoding. Line breaks, quotes and `>` are kept, so that a scenario
 /// stays readable.
-pub(crate) fn escape_text(text: &str) -> String {
+pub fn escape_text(text: &str) -> String {
     let mut html = String::new();
     for c in text.chars() {
         match c {
@@ -17,7 +17,7 @@ pub(crate) fn escape_text(text: &str) -> String {
 }
 
 /// Like [`escape_text`], but also for a double-quoted attribute.
-pub(crate) fn escape_markup(text: &str) -> String {
+pub fn escape_markup(text: &str) -> String {
     escape_text(text).replace('"', "&quot;")
 }
 

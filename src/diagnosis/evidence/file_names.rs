@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use monscope_core::scenario::links::hosting::EMBED_FOLDER;
 use monscope_core::status_import::cluster::ClusterView;
 use monscope_core::text::{Lang, Phrase};
+use monscope_view::page_url::hosting::EMBED_FOLDER;
 
 use super::logs::parse::mentions;
 use super::observation::{Fact, Observation};

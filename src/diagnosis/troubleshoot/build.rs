@@ -5,14 +5,14 @@ use monscope_core::input::instant::Instant;
 use monscope_core::mon::{Edition, Strategy};
 use monscope_core::scenario::{Origin, ReportedLeader, Scenario};
 use monscope_core::text::{Lang, LocalizedText, Phrase};
-use monscope_core::view::manual::Block;
-use monscope_core::view::recording::Recording;
+use monscope_view::learn::manual::Block;
+use monscope_view::source::recording::Recording;
 
 use super::anonymize::{add_real_name, placeholder_for, with_placeholders};
 use super::private::PrivateData;
 use super::report::{CaseReport, ReportContext};
-use super::simulations::{self, Simulation, cluster_key};
-use super::{Case, Guide, Outcome, Variant, recording};
+use super::simulations::{Simulation, cluster_key};
+use super::{Case, Guide, Outcome, Variant, recording, simulations};
 use crate::evidence::logs::{Run, TimeDefaults, Window, replay_scenario};
 use crate::evidence::observation::Evidence;
 use crate::evidence::warnings::file_warnings;

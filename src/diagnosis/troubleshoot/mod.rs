@@ -10,8 +10,8 @@ pub mod recording;
 mod report;
 mod simulations;
 
-use monscope_core::view::manual::Block;
-use monscope_core::view::recording::Recording;
+use monscope_view::learn::manual::Block;
+use monscope_view::source::recording::Recording;
 use serde::{Deserialize, Serialize};
 
 use crate::shell::Method;

@@ -3,7 +3,7 @@
 use monscope_core::input::instant::Instant;
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::recording::Recording;
+use monscope_view::source::recording::Recording;
 use serde::{Deserialize, Serialize};
 
 use super::recording::time_of;

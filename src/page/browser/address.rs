@@ -1,7 +1,7 @@
 //! The address of the standalone page.
 
-use monscope_core::page_url::{AddressBar, PageUrl};
 use monscope_core::scenario::syntax::DocError;
+use monscope_view::page_url::{AddressBar, PageUrl};
 use web_sys::window;
 
 use super::site;

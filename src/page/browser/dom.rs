@@ -6,7 +6,7 @@ use std::rc::{Rc, Weak};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Interval;
 use js_sys::{Array, Function, Object, Reflect};
-use monscope_core::view::draw::svg::tenths;
+use monscope_view::draw::svg::tenths;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{

@@ -1,8 +1,8 @@
 //! Content that exists only while the page is being printed.
 
 use gloo_events::EventListener;
-use monscope_core::view::draw::Shape;
-use monscope_core::view::draw::svg::{element, tenths};
+use monscope_view::draw::Shape;
+use monscope_view::draw::svg::{element, tenths};
 use web_sys::{Element, window};
 
 /// Fills `container` with the markup from `render` during printing, until the returned listeners are dropped.

@@ -2,7 +2,7 @@
 
 use js_sys::{Reflect, decode_uri_component, global};
 use monscope_core::lesson::LessonPath;
-use monscope_core::page_url::ExportedPage;
+use monscope_view::page_url::ExportedPage;
 use wasm_bindgen::prelude::*;
 use web_sys::window;
 

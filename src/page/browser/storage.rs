@@ -5,7 +5,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use js_sys::{Math, Number, Object};
-use monscope_core::storage::{Area, Backend, FORMER_PROGRESS_KEY, PROGRESS_KEY, Storage};
+use monscope_view::storage::{Area, Backend, FORMER_PROGRESS_KEY, PROGRESS_KEY, Storage};
 use web_sys::window;
 use yew::Callback;
 

@@ -2,8 +2,8 @@
 
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::code::{CodeFunction, CodeLine};
-use monscope_core::view::wording::branch_texts;
+use monscope_view::panels::code::{CodeFunction, CodeLine};
+use monscope_view::wording::branch_texts;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -6,10 +6,10 @@ use monscope_core::mon::MonId;
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::sim::{Event, EventId};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::Direction;
-use monscope_core::view::code::{CodeFunction, DecisionCode, Listings};
-use monscope_core::view::inspect::fields::FieldChange;
-use monscope_core::view::inspect::names::Names;
+use monscope_view::panels::code::{CodeFunction, DecisionCode, Listings};
+use monscope_view::panels::inspect::fields::FieldChange;
+use monscope_view::source::Direction;
+use monscope_view::wording::names::Names;
 use yew::prelude::*;
 
 use super::browser::icon;

@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
-use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::text::Phrase;
-use monscope_core::view::caption::{facts, title};
+use monscope_view::page_url::{Mode, PageUrl};
+use monscope_view::wording::caption::{facts, title};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -4,10 +4,10 @@
 use monscope_core::mon::MonId;
 use monscope_core::sim::{Action, EventId};
 use monscope_core::text::{LocalizedText, Phrase};
-use monscope_core::view::episodes::{round_title, vote_rows};
-use monscope_core::view::inspect::flight::{self, InFlightRow};
-use monscope_core::view::menu::{Group, Item, ItemEffect};
-use monscope_core::view::{Direction, menu};
+use monscope_view::episodes::{round_title, vote_rows};
+use monscope_view::panels::inspect::flight::{self, InFlightRow};
+use monscope_view::source::Direction;
+use monscope_view::stage::menu::{self, Group, Item, ItemEffect};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Keyboard shortcuts, which are active while the focus is inside the element.
 
-use monscope_core::page_url::Mode;
 use monscope_core::sim::Action;
-use monscope_core::view::{Direction, SkipUnit};
+use monscope_view::page_url::Mode;
+use monscope_view::source::{Direction, SkipUnit};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;

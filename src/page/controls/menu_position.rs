@@ -1,8 +1,8 @@
 //! Positions the context menu next to its target.
 
 use monscope_core::mon::MonId;
-use monscope_core::view::menu;
-use monscope_core::view::stage::layout::Rect;
+use monscope_view::stage::layout::Rect;
+use monscope_view::stage::menu;
 use web_sys::{Element, HtmlElement};
 
 use super::context_menu::MESSAGE_LIST_WIDTH_PX;

@@ -5,7 +5,7 @@ use monscope_core::mon::MonId;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
-use monscope_core::view::action_text::{ActionForm, describe_action};
+use monscope_view::wording::action_text::{ActionForm, describe_action};
 use yew::prelude::*;
 
 use crate::page::browser::host::focus;

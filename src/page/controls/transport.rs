@@ -2,8 +2,8 @@
 
 use monscope_core::scenario::syntax::Number;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::stage::provenance::EvidenceLevel;
-use monscope_core::view::{Direction, SkipUnit};
+use monscope_view::source::{Direction, SkipUnit};
+use monscope_view::stage::provenance::EvidenceLevel;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 

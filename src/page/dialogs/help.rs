@@ -2,7 +2,7 @@
 
 use monscope_core::text::glossary::TERMS;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::stage::symbols::LegendSection;
+use monscope_view::stage::symbols::LegendSection;
 use yew::prelude::*;
 
 use crate::page::browser::{icon, site};

@@ -2,8 +2,8 @@
 
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Reflect;
-use monscope_core::storage::{Backend, Policy, Work};
 use monscope_core::text::Phrase;
+use monscope_view::storage::{Backend, Policy, Work};
 use web_sys::window;
 use yew::prelude::*;
 

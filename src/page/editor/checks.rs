@@ -3,10 +3,10 @@
 use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
-use monscope_core::editor::Draft;
-use monscope_core::editor::problems::EditorProblem;
 use monscope_core::lint::{Linter, Severity};
 use monscope_core::player::ExpectationStatus;
+use monscope_view::editor::Draft;
+use monscope_view::editor::problems::EditorProblem;
 use yew::prelude::*;
 
 use crate::page::browser::now_ms;

@@ -2,11 +2,11 @@
 
 use std::ops::Range;
 
-use monscope_core::editor::Draft;
-use monscope_core::editor::assist::highlight;
 use monscope_core::player::ExpectationStatus;
 use monscope_core::scenario::format::text::outline::TokenRole;
 use monscope_core::text::{Lang, Phrase};
+use monscope_view::editor::Draft;
+use monscope_view::editor::assist::highlight;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use monscope_core::editor::Draft;
-use monscope_core::editor::problems::EditorProblem;
 use monscope_core::player::ExpectationStatus;
 use monscope_core::text::{Lang, LocalizedText, Phrase};
+use monscope_view::editor::Draft;
+use monscope_view::editor::problems::EditorProblem;
 use yew::prelude::*;
 
 use super::checks::CheckResults;

@@ -10,10 +10,10 @@ mod text_box;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
-use monscope_core::editor::assist::time_at_caret;
 use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Phrase, thousandths};
+use monscope_view::editor::assist::time_at_caret;
 use web_sys::{HtmlSelectElement, window};
 use yew::prelude::*;
 

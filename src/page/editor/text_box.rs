@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use monscope_core::editor::assist::{Completion, TextEdit};
 use monscope_core::text::Phrase;
+use monscope_view::editor::assist::{Completion, TextEdit};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! Reads an element's configuration from its attributes, its text content, or the page's URL.
 
-use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::mistakes::has_joined_lines;
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::text::{Lang, Phrase};
+use monscope_view::page_url::PageUrl;
 use web_sys::HtmlElement;
 
 use crate::page::browser::host::STANDALONE_ATTRIBUTE;

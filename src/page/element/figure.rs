@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use js_sys::{Array, Function};
-use monscope_core::figure::spec::{FigureSpec, FigureView};
 use monscope_core::player::api::calls::Problem;
 use monscope_core::scenario::syntax::DocError;
+use monscope_view::figure::spec::{FigureSpec, FigureView};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlElement;
 use yew::{Callback, html};

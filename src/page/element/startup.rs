@@ -6,14 +6,14 @@ use std::rc::Rc;
 
 use monscope_core::lesson::adapt_bookmark;
 use monscope_core::mon::Time;
-use monscope_core::page_url::{PageUrl, StoryStart};
 use monscope_core::player::api::calls::{Call, Problem};
 use monscope_core::scenario::links::share_link::read_valid_lines;
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Line, Phrase};
-use monscope_core::view::practice::Practice;
+use monscope_view::learn::practice::Practice;
+use monscope_view::page_url::{PageUrl, StoryStart};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::html;

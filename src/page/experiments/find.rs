@@ -5,7 +5,7 @@ use monscope_core::mon::{ElectionRule, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario;
 use monscope_core::text::{Lang, LocalizedText, Phrase};
-use monscope_core::view::release_caveat::clock_jump_caveat;
+use monscope_view::stage::release_caveat::clock_jump_caveat;
 use yew::prelude::*;
 
 use super::form::{JobLayout, choice_input, format_count, format_seconds, parse_end_time, parse_integer, text_field};

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::caption::title;
+use monscope_view::wording::caption::title;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{AbortController, Element};
 use yew::prelude::*;

@@ -6,8 +6,8 @@ use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Origin, Scenario, Scripted};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::action_text::{ActionForm, describe_action};
 use monscope_diagnosis::troubleshoot::cluster_key;
+use monscope_view::wording::action_text::{ActionForm, describe_action};
 use yew::prelude::*;
 
 use super::form::choice_input;

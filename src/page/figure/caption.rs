@@ -1,8 +1,8 @@
 //! The caption of a figure: the scenario's current note, or the caption of the current episode.
 
-use monscope_core::figure::clip::Clip;
 use monscope_core::scenario::ConceptSet;
 use monscope_core::text::Line;
+use monscope_view::figure::clip::Clip;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

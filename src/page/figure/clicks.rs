@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use monscope_core::figure::actions::action_label;
 use monscope_core::mon::MonId;
 use monscope_core::sim::Action;
+use monscope_view::figure::actions::action_label;
 use web_sys::Element;
 use yew::prelude::*;
 

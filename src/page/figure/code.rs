@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use monscope_core::figure::calls::CallTarget;
-use monscope_core::figure::code::CodeSpec;
-use monscope_core::figure::subject::Subject;
 use monscope_core::mon::MonId;
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::code::Listings;
+use monscope_view::figure::calls::CallTarget;
+use monscope_view::figure::code::CodeSpec;
+use monscope_view::figure::subject::Subject;
+use monscope_view::panels::code::Listings;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -4,13 +4,6 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
-use monscope_core::figure::calls::FunctionCall;
-use monscope_core::figure::clip::Clip;
-use monscope_core::figure::cue::{Cue, FigurePosition};
-use monscope_core::figure::links::LinkAttributes;
-use monscope_core::figure::planner::{Plan, Planner};
-use monscope_core::figure::spec::FigureSpec;
-use monscope_core::figure::subject::Subject;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::player::api::calls::Call;
@@ -18,6 +11,13 @@ use monscope_core::player::phases::time_lapse::TimeLapse;
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::sim::{Action, Event, EventId};
 use monscope_core::text::Lang;
+use monscope_view::figure::calls::FunctionCall;
+use monscope_view::figure::clip::Clip;
+use monscope_view::figure::cue::{Cue, FigurePosition};
+use monscope_view::figure::links::LinkAttributes;
+use monscope_view::figure::planner::{Plan, Planner};
+use monscope_view::figure::spec::FigureSpec;
+use monscope_view::figure::subject::Subject;
 use yew::Callback;
 
 use crate::page::browser::prefers_reduced_motion;

@@ -5,12 +5,12 @@
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
-use monscope_core::figure::links::{LinkAttributes, ProseLink, badge_colors};
 use monscope_core::mon::{Rank, State};
 use monscope_core::scenario::syntax::DocError;
-use monscope_core::view::draw::{HUES, Palette};
-use monscope_core::view::stage::scene::MonScene;
-use monscope_core::view::wording::state_name;
+use monscope_view::draw::{HUES, Palette};
+use monscope_view::figure::links::{LinkAttributes, ProseLink, badge_colors};
+use monscope_view::stage::scene::MonScene;
+use monscope_view::wording::state_name;
 use web_sys::HtmlElement;
 
 use super::Controller;

@@ -11,10 +11,10 @@ mod view;
 
 use std::rc::Rc;
 
-use monscope_core::figure::actions::action_label;
-use monscope_core::share::Shared;
 use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
+use monscope_view::figure::actions::action_label;
+use monscope_view::share::Shared;
 use web_sys::Element;
 use yew::prelude::*;
 

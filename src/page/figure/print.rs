@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
-use monscope_core::figure::layout::figure_layout;
-use monscope_core::figure::spec::FigureView;
 use monscope_core::player::Player;
 use monscope_core::player::phases::Phases;
 use monscope_core::text::{Lang, escape_xml};
-use monscope_core::view::Source;
-use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions, SequenceRounds};
-use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::in_motion::MovingParts;
-use monscope_core::view::stage::layout::StageViewport;
-use monscope_core::view::stage::scene::Scene;
+use monscope_view::figure::layout::figure_layout;
+use monscope_view::figure::spec::FigureView;
+use monscope_view::panels::sequence::{Sequence, SequenceLayout, SequenceOptions, SequenceRounds};
+use monscope_view::source::Source;
+use monscope_view::stage::display::StagePicture;
+use monscope_view::stage::in_motion::MovingParts;
+use monscope_view::stage::layout::StageViewport;
+use monscope_view::stage::scene::Scene;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use monscope_core::figure::clip::{Clip, ClipSegment};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::ConceptSet;
 use monscope_core::text::Phrase;
-use monscope_core::view::wording::reword;
+use monscope_view::figure::clip::{Clip, ClipSegment};
+use monscope_view::wording::reword;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 

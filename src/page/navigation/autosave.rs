@@ -1,12 +1,12 @@
 //! Saves the run of a history entry whenever it changes, and its position when the user leaves it.
 
 use monscope_core::lesson::Lesson;
-use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::player::Player;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::scenario::{By, Overlays, Scenario};
-use monscope_core::storage::{Policy, Work};
 use monscope_diagnosis::troubleshoot::cluster_key;
+use monscope_view::page_url::{Mode, PageUrl};
+use monscope_view::storage::{Policy, Work};
 
 use super::current_mode;
 use super::last_run::LastRunClaim;

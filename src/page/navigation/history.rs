@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use monscope_core::mon::Time;
-use monscope_core::page_url::{Mode, PageUrl, Symptom};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::{Phrase, stable_hash};
-use monscope_core::view::caption::title;
+use monscope_view::page_url::{Mode, PageUrl, Symptom};
+use monscope_view::wording::caption::title;
 use wasm_bindgen::JsValue;
 use web_sys::{EventTarget, History, window};
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! Maintains *Your last run*, which all tabs share. It belongs to the history entry that last changed its run.
 
-use monscope_core::storage::{Policy, Work};
+use monscope_view::storage::{Policy, Work};
 
 use super::run_store::RunStore;
 use super::saved_run::SavedRun;

@@ -10,12 +10,12 @@ mod saved_run;
 
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
-use monscope_core::page_url::{Mode, PageUrl, Symptom};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::Lang;
-use monscope_core::view::practice::Practice;
+use monscope_view::learn::practice::Practice;
+use monscope_view::page_url::{Mode, PageUrl, Symptom};
 
 use super::browser::{address, prefers_reduced_motion, site};
 use super::state::{Change, FirstScreen, PageHandle, SANDBOX_START, View, sandbox_scenario};

@@ -2,8 +2,8 @@
 
 use monscope_core::lesson::LessonPath;
 use monscope_core::mon::Time;
-use monscope_core::page_url::{PageUrl, StoryStart};
 use monscope_core::scenario::gallery;
+use monscope_view::page_url::{PageUrl, StoryStart};
 use wasm_bindgen_futures::spawn_local;
 
 use super::open_mode;

@@ -1,7 +1,7 @@
 //! Where runs are stored: one for each history entry, one for the tab's next page, and the last that the user changed.
 
-use monscope_core::storage::{Area, LAST_RUN_KEY, Policy};
 use monscope_core::text::stable_hash;
+use monscope_view::storage::{Area, LAST_RUN_KEY, Policy};
 
 use super::saved_run::SavedRun;
 use crate::page::browser::{StorageHandle, site};

@@ -6,9 +6,9 @@
 
 use js_sys::{Reflect, decode_uri_component, encode_uri_component};
 use monscope_core::lesson::LessonPath;
-use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::{Scenario, parse};
 use monscope_diagnosis::troubleshoot::cluster_key;
+use monscope_view::page_url::{Mode, PageUrl};
 use web_sys::window;
 
 use super::EntryState;

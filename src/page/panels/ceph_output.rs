@@ -2,8 +2,8 @@
 
 use monscope_core::mon::MonId;
 use monscope_core::text::Phrase;
-use monscope_core::view::inspect::Inspect;
-use monscope_core::view::inspect::ceph_output::{Command, OutputLine, print};
+use monscope_view::panels::inspect::Inspect;
+use monscope_view::panels::inspect::ceph_output::{Command, OutputLine, print};
 use yew::prelude::*;
 
 use crate::page::state::PageHandle;

@@ -2,7 +2,7 @@
 
 use monscope_core::sim::EventId;
 use monscope_core::text::{Phrase, tenths};
-use monscope_core::view::why::{Cause, effects, explain};
+use monscope_view::panels::why::{Cause, effects, explain};
 use yew::prelude::*;
 
 use crate::page::browser::icon;

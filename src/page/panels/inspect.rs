@@ -2,8 +2,8 @@
 
 use monscope_core::mon::{MonId, State};
 use monscope_core::text::{Lang, Phrase, thousandths};
-use monscope_core::view::inspect::ceph_output::Command;
-use monscope_core::view::inspect::{
+use monscope_view::panels::inspect::ceph_output::Command;
+use monscope_view::panels::inspect::{
     Belief, Countdown, FieldRow, FieldSnapshot, Inspect, MessageRow, first, inspect, latest,
 };
 use yew::prelude::*;

@@ -6,7 +6,7 @@ use monscope_core::mon::MonId;
 use monscope_core::player::Player;
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::log::{Filter, Kinds, Log, LogLine, LogRow, line};
+use monscope_view::panels::log::{Filter, Kinds, Log, LogLine, LogRow, line};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 

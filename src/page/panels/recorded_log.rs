@@ -2,7 +2,7 @@
 
 use monscope_core::mon::Time;
 use monscope_core::text::Phrase;
-use monscope_core::view::{EventRow, QuotedLine};
+use monscope_view::source::{EventRow, QuotedLine};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -4,10 +4,10 @@ use monscope_core::mon::Branch;
 use monscope_core::mon::branches::{BRANCHES, Procedure};
 use monscope_core::scenario::parse;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::code::Listings;
-use monscope_core::view::manual::{Section, Topic};
-use monscope_core::view::why::ids_of;
-use monscope_core::view::wording::branch_texts;
+use monscope_view::learn::manual::{Section, Topic};
+use monscope_view::panels::code::Listings;
+use monscope_view::panels::why::ids_of;
+use monscope_view::wording::branch_texts;
 use yew::prelude::*;
 
 use crate::page::code::Listing;

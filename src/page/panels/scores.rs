@@ -2,7 +2,7 @@
 
 use monscope_core::mon::Rank;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::inspect::{Cell, Scores};
+use monscope_view::panels::inspect::{Cell, Scores};
 use yew::prelude::*;
 
 use super::inspect::{MAX_LABELED_MONITORS, section};

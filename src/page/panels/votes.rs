@@ -2,7 +2,7 @@
 
 use monscope_core::player::episodes::votes::VoteResult;
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::view::episodes::VoteRow;
+use monscope_view::episodes::VoteRow;
 use yew::prelude::*;
 
 use super::event_details::jump_to_event;

@@ -2,9 +2,9 @@
 
 use monscope_core::mon::{Span, Time};
 use monscope_core::text::Phrase;
-use monscope_core::view::Direction;
-use monscope_core::view::episodes::{ConclusionText, EpisodeText, StepText};
-use monscope_core::view::verdict::verdict;
+use monscope_view::episodes::{ConclusionText, EpisodeText, StepText, repair_label};
+use monscope_view::source::Direction;
+use monscope_view::stage::verdict::verdict;
 use web_sys::Element;
 use yew::prelude::*;
 

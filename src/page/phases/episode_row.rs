@@ -1,7 +1,7 @@
 //! The row of episodes above the phase bar.
 
 use monscope_core::text::Phrase;
-use monscope_core::view::episodes::row::{ChipKind, EpisodeChip, episode_chips};
+use monscope_view::episodes::row::{ChipKind, EpisodeChip, episode_chips};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

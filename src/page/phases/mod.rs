@@ -3,12 +3,12 @@
 mod episode_row;
 
 use monscope_core::mon::Kind;
-use monscope_core::player::phases::{PhaseKind, Phases};
+use monscope_core::player::phases::PhaseKind;
 use monscope_core::scenario::ConceptSet;
 use monscope_core::text::{Lang, Line, Phrase};
-use monscope_core::view::draw::glyph;
-use monscope_core::view::episodes::captions;
-use monscope_core::view::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
+use monscope_view::draw::glyph;
+use monscope_view::episodes::captions;
+use monscope_view::timeline::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

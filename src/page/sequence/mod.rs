@@ -8,9 +8,9 @@ use monscope_core::mon::{MonId, Time};
 use monscope_core::player::phases::PhaseKind;
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::draw::Shape;
-use monscope_core::view::draw::svg::{element, tenths};
-use monscope_core::view::sequence::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds};
+use monscope_view::draw::Shape;
+use monscope_view::draw::svg::{element, tenths};
+use monscope_view::panels::sequence::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::view::announcements::Announcer;
+use monscope_view::stage::announcements::Announcer;
 use web_sys::Element;
 use yew::prelude::*;
 

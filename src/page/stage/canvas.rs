@@ -1,9 +1,9 @@
 //! Canvases, on which `www/workers/painter.js` paints display lists.
 
 use js_sys::{Array, Float32Array};
-use monscope_core::view::draw::canvas::Commands;
-use monscope_core::view::draw::text_width::{SAMPLE, text_width};
-use monscope_core::view::draw::{HUES, Palette, Point, Shape};
+use monscope_view::draw::canvas::Commands;
+use monscope_view::draw::text_width::{SAMPLE, text_width};
+use monscope_view::draw::{HUES, Palette, Point, Shape};
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement, window};
 

@@ -3,7 +3,7 @@
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::text::{LocalizedText, Phrase};
-use monscope_core::view::comparison::{ComparisonSummary, RunResult};
+use monscope_view::wording::comparison::{ComparisonSummary, RunResult};
 use web_sys::Element;
 use yew::prelude::*;
 

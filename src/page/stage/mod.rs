@@ -13,8 +13,8 @@ pub(super) mod verdict;
 
 use monscope_core::mon::MonId;
 use monscope_core::text::Lang;
-use monscope_core::view::Direction;
-use monscope_core::view::inspect::flight;
+use monscope_view::panels::inspect::flight;
+use monscope_view::source::Direction;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
-use monscope_core::view::stage::partition::{PartitionControls, SideControl};
+use monscope_view::stage::partition::{PartitionControls, SideControl};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use monscope_core::mon::MonId;
-use monscope_core::view::draw::encloses;
-use monscope_core::view::draw::svg::tenths;
+use monscope_view::draw::encloses;
+use monscope_view::draw::svg::tenths;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;

@@ -5,9 +5,9 @@ use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
 use monscope_core::text::Phrase;
 use monscope_core::text::glossary::Term;
-use monscope_core::view::narration::{highlighted_monitor, icon_state};
-use monscope_core::view::note::{Piece, pieces};
-use monscope_core::view::stage::scene::Scene;
+use monscope_view::stage::narration::{highlighted_monitor, icon_state};
+use monscope_view::stage::scene::Scene;
+use monscope_view::wording::note::{Piece, pieces};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Renders display lists as SVG elements, for shapes that must be clickable, focusable or accessible.
 
-use monscope_core::view::draw::svg::element;
-use monscope_core::view::draw::{Form, Shape};
+use monscope_view::draw::svg::element;
+use monscope_view::draw::{Form, Shape};
 use web_sys::{Element, Node};
 
 /// Appends a new SVG element to `parent`. Returns `None` on a DOM error.

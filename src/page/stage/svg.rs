@@ -2,9 +2,9 @@
 
 use monscope_core::mon::State;
 use monscope_core::text::{Line, Role, Run};
-use monscope_core::view::draw::glyph::{Glyph, Paint};
-use monscope_core::view::stage::provenance::EvidenceLevel;
-use monscope_core::view::why::Head;
+use monscope_view::draw::glyph::{Glyph, Paint};
+use monscope_view::panels::why::Head;
+use monscope_view::stage::provenance::EvidenceLevel;
 use yew::prelude::*;
 
 pub(crate) fn line(line: &Line) -> Html {

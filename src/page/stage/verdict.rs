@@ -4,9 +4,9 @@ use monscope_core::lesson::{GoalVerdict, MAX_GOAL_STEPS};
 use monscope_core::scenario::ConceptSet;
 use monscope_core::text::glossary::Term;
 use monscope_core::text::{Lang, Role};
-use monscope_core::view::note;
-use monscope_core::view::stage::scene::Scene;
-use monscope_core::view::verdict::Verdict;
+use monscope_view::stage::scene::Scene;
+use monscope_view::stage::verdict::Verdict;
+use monscope_view::wording::note;
 use yew::prelude::*;
 
 use super::svg::line;

@@ -5,9 +5,9 @@ use monscope_core::scenario::gallery::Entry;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Action, How};
 use monscope_core::text::{Line, LocalizedText, Phrase};
-use monscope_core::view::caption::title;
-use monscope_core::view::menu;
-use monscope_core::view::practice::Practice;
+use monscope_view::learn::practice::Practice;
+use monscope_view::stage::menu;
+use monscope_view::wording::caption::title;
 
 use super::PageHandle;
 use super::ui_state::{Change, FirstScreen, Menu, Tool, View};

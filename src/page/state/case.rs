@@ -3,10 +3,10 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
-use monscope_core::page_url::Symptom;
-use monscope_core::view::recording::Recording;
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::{Case, CaseReport, Variant};
+use monscope_view::page_url::Symptom;
+use monscope_view::source::recording::Recording;
 use web_sys::File;
 
 use crate::protocol::Progress;

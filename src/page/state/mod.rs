@@ -13,7 +13,7 @@ use std::ops::Deref;
 
 use monscope_core::mon::MonId;
 use monscope_core::text::{Line, Phrase};
-use monscope_core::view::comparison;
+use monscope_view::wording::comparison;
 use yew::prelude::*;
 
 pub(super) use editor::{EDITOR_TAB, EditorHandle};

@@ -1,7 +1,7 @@
 //! Loads and saves the learner's progress.
 
 use monscope_core::lesson::Progress;
-use monscope_core::storage::{Area, FORMER_PROGRESS_KEY, PROGRESS_KEY, Policy, Work};
+use monscope_view::storage::{Area, FORMER_PROGRESS_KEY, PROGRESS_KEY, Policy, Work};
 
 use super::PageHandle;
 

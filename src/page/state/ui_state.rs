@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use monscope_core::mon::{Branch, MonId, Time};
-use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::links::page_options::Panel;
 pub(crate) use monscope_core::scenario::links::page_options::Theme;
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Line};
+use monscope_view::page_url::{Mode, PageUrl};
 use yew::prelude::*;
 
 use super::case::{CaseChange, CaseState};

@@ -4,8 +4,8 @@ use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, TaskStatus, Ver
 use monscope_core::mon::{Rank, Time};
 use monscope_core::scenario::gallery::{self, Entry};
 use monscope_core::text::Phrase;
-use monscope_core::view::episodes::EpisodeText;
-use monscope_core::view::narration::task_summary;
+use monscope_view::episodes::EpisodeText;
+use monscope_view::stage::narration::task_summary;
 use yew::prelude::*;
 
 use super::{StoryPosition, command_callback, final_score, is_built_in_lesson, is_welcome_step};

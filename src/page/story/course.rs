@@ -2,9 +2,9 @@
 
 use monscope_core::input::read;
 use monscope_core::lesson::{LessonPath, lesson_names};
-use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase};
+use monscope_view::page_url::PageUrl;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Url, window};
 use yew::prelude::*;

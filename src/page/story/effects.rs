@@ -3,7 +3,7 @@
 use gloo_timers::callback::Timeout;
 use monscope_core::lesson::{AnswerReport, Command, Lesson};
 use monscope_core::player::phases::PhaseKind;
-use monscope_core::view::note::reading_ms;
+use monscope_view::wording::note::reading_ms;
 use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::prelude::*;
 

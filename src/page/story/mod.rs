@@ -14,8 +14,8 @@ use monscope_core::lesson::screens::Screen;
 use monscope_core::lesson::{Command, Lesson, Phase, TaskStatus, answer_labels};
 use monscope_core::mon::MonId;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::Direction;
-use monscope_core::view::caption::title;
+use monscope_view::source::Direction;
+use monscope_view::wording::caption::title;
 use web_sys::Element;
 use yew::prelude::*;
 

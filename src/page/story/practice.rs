@@ -6,8 +6,8 @@ use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::sim::Event;
 use monscope_core::text::Phrase;
-use monscope_core::view::Direction;
-use monscope_core::view::practice::{Practice, PracticeCommand, PracticeQuestion};
+use monscope_view::learn::practice::{Practice, PracticeCommand, PracticeQuestion};
+use monscope_view::source::Direction;
 use web_sys::Element;
 use yew::prelude::*;
 

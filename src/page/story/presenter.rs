@@ -1,6 +1,6 @@
 //! The text of presenter mode when no story is being told.
 
-use monscope_core::view::episodes::EpisodeText;
+use monscope_view::episodes::EpisodeText;
 use yew::prelude::*;
 
 use super::content::render_transition;

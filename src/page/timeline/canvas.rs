@@ -5,10 +5,10 @@ use monscope_core::player::Player;
 use monscope_core::scenario::ConceptSet;
 use monscope_core::sim::EventId;
 use monscope_core::text::Lang;
-use monscope_core::view::Source;
-use monscope_core::view::image::{self, Window};
-use monscope_core::view::phase_bar::PhaseBar;
-use monscope_core::view::timeline::{
+use monscope_view::export::image::{self, Window};
+use monscope_view::source::Source;
+use monscope_view::timeline::phase_bar::PhaseBar;
+use monscope_view::timeline::{
     Facts, Folding, RelatedEvents, SUB, Scale, Style, TimelineView, TimelineViewport, ZOOM_ONE,
 };
 use web_sys::Element;

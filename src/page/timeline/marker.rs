@@ -1,6 +1,6 @@
 //! Elements that move over the timeline's canvases, such as the playhead.
 
-use monscope_core::view::draw::svg::tenths;
+use monscope_view::draw::svg::tenths;
 use web_sys::HtmlElement;
 
 /// An element positioned over a canvas. To avoid needless rendering, it is updated only when it moves by a whole pixel.

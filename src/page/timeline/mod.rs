@@ -13,9 +13,9 @@ use std::rc::Rc;
 
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::Phrase;
-use monscope_core::view::log::short_name;
-use monscope_core::view::narration::lane_count;
-use monscope_core::view::stage::scene::MonScene;
+use monscope_view::panels::log::short_name;
+use monscope_view::stage::narration::lane_count;
+use monscope_view::stage::scene::MonScene;
 use yew::prelude::*;
 
 use super::state::{Axis, PageHandle, RunHandle, View, use_page, use_run};

@@ -1,8 +1,8 @@
 //! Scrolls and zooms the visible part of the timeline.
 
 use monscope_core::mon::Time;
-use monscope_core::view::Source;
-use monscope_core::view::timeline::{SUB, Scale, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
+use monscope_view::source::Source;
+use monscope_view::timeline::{SUB, Scale, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
 
 use super::canvas::{FIT_STEP_PX, TimelineRenderer};
 

@@ -2,12 +2,12 @@
 
 use monscope_core::lesson::LessonPath;
 use monscope_core::mon::Time;
-use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::gallery;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::stage::provenance::EvidenceLevel;
 use monscope_diagnosis::findings::{Confidence, LearnMore, Quote, Severity};
 use monscope_diagnosis::troubleshoot::Entry;
+use monscope_view::page_url::PageUrl;
+use monscope_view::stage::provenance::EvidenceLevel;
 use yew::prelude::*;
 
 use super::parts::render_steps;

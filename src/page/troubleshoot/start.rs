@@ -1,7 +1,7 @@
 //! The start screen: how to collect evidence, where to put it, and examples.
 
-use monscope_core::page_url::Symptom;
 use monscope_core::text::Phrase;
+use monscope_view::page_url::Symptom;
 use yew::prelude::*;
 
 use super::evidence::EvidenceForm;

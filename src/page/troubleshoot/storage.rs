@@ -1,10 +1,10 @@
 //! Keeps the standalone page's case across reloads. Session storage belongs to one tab, and is deleted with it.
 
 use js_sys::{Array, Uint8Array};
-use monscope_core::page_url::Symptom;
 use monscope_core::text::Phrase;
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::Case;
+use monscope_view::page_url::Symptom;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use web_sys::{File, FilePropertyBag, Storage, window};

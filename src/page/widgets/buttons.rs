@@ -1,7 +1,7 @@
 //! Buttons, links, dropdowns and their tooltips.
 
-use monscope_core::page_url::PageUrl;
 use monscope_core::text::{Lang, Phrase};
+use monscope_view::page_url::PageUrl;
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Renders text with code spans in backticks, and the paragraphs and lists of the manual.
 
 use monscope_core::text::Lang;
-use monscope_core::view::manual::{Block, Section};
+use monscope_view::learn::manual::{Block, Section};
 use yew::prelude::*;
 
 use crate::page::browser::fetch_text;

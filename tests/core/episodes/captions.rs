@@ -3,7 +3,7 @@
 use monscope_core::player::phases::Phases;
 use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::captions;
+use monscope_view::episodes::captions;
 
 use super::play_until;
 

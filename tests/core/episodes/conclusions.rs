@@ -1,7 +1,7 @@
 //! An example of each reason that a conclusion can give. `properties` also checks them against the oracle.
 
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::EpisodeText;
+use monscope_view::episodes::EpisodeText;
 
 use super::{analyze_episodes, play_until, random};
 

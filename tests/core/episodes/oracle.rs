@@ -12,11 +12,11 @@ use monscope_core::player::episodes::votes::Advantage;
 use monscope_core::player::phases::Phases;
 use monscope_core::sim::{Action, Event, EventKind, LinkState, MonSet, Property, Session, Share, World};
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::{EpisodeText, captions};
-use monscope_core::view::phase_bar::PhaseBar;
-use monscope_core::view::stage::headline::stage_verdict;
-use monscope_core::view::stage::scene::Scene;
-use monscope_core::view::stage::scene_of_player::gather;
+use monscope_view::episodes::{EpisodeText, captions};
+use monscope_view::stage::headline::stage_verdict;
+use monscope_view::stage::scene::Scene;
+use monscope_view::stage::scene_of_player::gather;
+use monscope_view::timeline::phase_bar::PhaseBar;
 
 use super::votes;
 

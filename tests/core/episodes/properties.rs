@@ -10,8 +10,8 @@ use monscope_core::player::episodes::conclusion::{Absence, EndState, Outcome};
 use monscope_core::player::phases::Phases;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::repair_label;
 use monscope_test_support::cases::scaled;
+use monscope_view::episodes::repair_label;
 
 use super::{analyze_episodes, blame, causes, conclusions, oracle, random, votes};
 use crate::soak::faults;

@@ -6,7 +6,7 @@ use monscope_core::player::episodes::step::{ProposalReason, Step, StepKind};
 use monscope_core::player::episodes::votes::{Advantage, Obstruction, Round, Vote, VoteResult};
 use monscope_core::sim::{EventKind, LinkState, Loss, MonSet, Share};
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::vote_rows;
+use monscope_view::episodes::vote_rows;
 
 use super::{analyze_episodes, play_until};
 

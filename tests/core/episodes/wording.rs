@@ -4,7 +4,7 @@ use monscope_core::player::episodes::Episodes;
 use monscope_core::player::episodes::step::StepKind;
 use monscope_core::player::phases::Phases;
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::{EpisodeText, captions};
+use monscope_view::episodes::{EpisodeText, captions};
 
 use super::{analyze_episodes, play_until};
 

@@ -2,9 +2,9 @@
 
 use monscope_core::mon::{Monitor, Strategy};
 use monscope_core::sim::World;
-use monscope_core::view::inspect::ceph_output::{Command, print};
 use monscope_core::{MonId, Player};
 use monscope_test_support::dice::Dice;
+use monscope_view::panels::inspect::ceph_output::{Command, print};
 
 use super::faults::{Case, Fault, advance, monitor_name};
 use super::truth::{Truth, is_cut, is_running, members_of, quorum_of};

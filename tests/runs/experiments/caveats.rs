@@ -4,8 +4,8 @@ use monscope_core::experiment::{Comparison, Quantiles, Search, SearchSpec, Sweep
 use monscope_core::mon::Strategy;
 use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
-use monscope_core::view::comparison::ComparisonSummary;
 use monscope_core::{MonId, Player, Span};
+use monscope_view::wording::comparison::ComparisonSummary;
 
 use super::{meets_expectations, replay, scenario, seconds};
 

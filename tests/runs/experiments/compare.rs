@@ -1,8 +1,8 @@
 use monscope_core::experiment::{Comparison, Outcome};
 use monscope_core::player::Clock;
 use monscope_core::text::Lang;
-use monscope_core::view::comparison::{ComparisonSummary, labels};
 use monscope_core::{Action, How, MonId, Player, Span, Time, parse_scenario};
+use monscope_view::wording::comparison::{ComparisonSummary, labels};
 
 use super::{replay, scenario, seconds};
 

@@ -4,9 +4,9 @@ use monscope_core::player::episodes::Episodes;
 use monscope_core::scenario::gallery;
 use monscope_core::sim::Session;
 use monscope_core::text::Lang;
-use monscope_core::view::histogram::HistogramAxis;
 use monscope_core::{Scenario, Span};
 use monscope_test_support::golden;
+use monscope_view::panels::histogram::HistogramAxis;
 
 use super::{replay, scenario, seconds};
 

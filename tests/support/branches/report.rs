@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use monscope_core::mon::branches::BRANCHES;
 use monscope_core::mon::{Branch, RulesOff};
-use monscope_core::text::Lang;
-use monscope_core::view::wording::{branch_texts, english_catalogs};
+use monscope_core::text::{ENGLISH_BRANCHES, parse_catalog};
 
 use super::sources::{Source, SourceKind};
 
@@ -41,12 +40,7 @@ pub fn rows(sources: &[Source]) -> Vec<Row<'_>> {
         for source in sources.iter().filter(|s| s.taken.contains(&branch)) {
             taken_by.entry(source.kind).or_default().push(&source.name);
         }
-        Row {
-            branch,
-            sentence: branch_texts(branch, Lang::En).sentence,
-            crafted: crafted.get(branch.id()).copied(),
-            taken_by,
-        }
+        Row { branch, sentence: sentence_of(branch), crafted: crafted.get(branch.id()).copied(), taken_by }
     };
     branches.into_iter().map(row).collect()
 }
@@ -72,7 +66,7 @@ pub fn find_problems(rows: &[Row<'_>]) -> Vec<String> {
             report(id, "in not-ids.txt is no id of spec-ids.txt, or has no reason");
         }
     }
-    for (key, _) in english_catalogs().iter().filter(|(name, _)| *name == "branches").flat_map(|(_, entries)| entries) {
+    for (key, _) in parse_catalog(ENGLISH_BRANCHES).flatten() {
         let id = key.split('.').next().unwrap_or_default();
         if !is_branch(id) && !spec.contains(id) {
             report(id, "has a sentence, but is no id");
@@ -101,4 +95,9 @@ pub fn find_problems(rows: &[Row<'_>]) -> Vec<String> {
         }
     }
     problems
+}
+
+fn sentence_of(branch: Branch) -> &'static str {
+    let entry = parse_catalog(ENGLISH_BRANCHES).flatten().find(|(id, _)| *id == branch.id());
+    entry.map_or("", |(_, sentence)| sentence)
 }

@@ -3,12 +3,12 @@
 use std::path::Path;
 use std::{fs, io};
 
-use monscope_core::figure::spec::FigureSpec;
 use monscope_core::mon::Edition;
 use monscope_core::mon::branches::Branch;
 use monscope_core::text::Lang;
-use monscope_core::view::code::{DecisionCode, Listings};
-use monscope_core::view::manual::Topic;
+use monscope_view::figure::spec::FigureSpec;
+use monscope_view::learn::manual::Topic;
+use monscope_view::panels::code::{DecisionCode, Listings};
 
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 

@@ -3,13 +3,13 @@
 
 use std::fs;
 
-use monscope_core::editor::Draft;
 use monscope_core::lesson::Lesson;
 use monscope_core::lint::{Linter, Severity};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Scenario, parse};
-use monscope_core::share::Sender;
 use monscope_core::text::Lang;
+use monscope_view::editor::Draft;
+use monscope_view::share::Sender;
 use serde_json::Value;
 
 use crate::{Output, capture, monscope};

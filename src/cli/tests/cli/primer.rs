@@ -10,12 +10,12 @@ use std::path::Path;
 use std::rc::Rc;
 use std::{fs, io};
 
-use monscope_core::figure::check::check_figure;
-use monscope_core::figure::cue::Cue;
-use monscope_core::figure::links::LinkAttributes;
-use monscope_core::figure::planner::Planner;
-use monscope_core::figure::spec::FigureSpec;
 use monscope_core::text::Lang;
+use monscope_view::figure::check::check_figure;
+use monscope_view::figure::cue::Cue;
+use monscope_view::figure::links::LinkAttributes;
+use monscope_view::figure::planner::Planner;
+use monscope_view::figure::spec::FigureSpec;
 
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 

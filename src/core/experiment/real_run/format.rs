@@ -60,7 +60,7 @@ fn write_monitors(f: &mut fmt::Formatter<'_>, monitors: &[MonId]) -> fmt::Result
 
 impl RealRun {
     /// Parses only the Ceph version from a recording's header.
-    pub(crate) fn parse_version(text: &str) -> Option<String> {
+    pub fn parse_version(text: &str) -> Option<String> {
         parse_header(&split_entries(text).next()?).map(|run| run.version)
     }
 

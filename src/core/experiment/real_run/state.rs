@@ -11,9 +11,9 @@ pub struct RealMonitor {
     /// The last logged state. A newly started process is `Down` until it logs one.
     pub state: State,
     pub epoch: u32,
-    pub(crate) leader: Option<MonId>,
+    pub leader: Option<MonId>,
     pub is_paused: bool,
-    pub(crate) has_exited_quorum: bool,
+    pub has_exited_quorum: bool,
 }
 
 const STOPPED_MONITOR: RealMonitor =
@@ -27,7 +27,7 @@ pub struct RealState {
     /// The votes for each candidate and epoch. A candidate keeps a vote even if the voter then defers to another.
     voters_by_candidate_epoch: BTreeMap<(MonId, u32), Vec<MonId>>,
     /// Both directions of each link that is cut.
-    pub(crate) cut_links: BTreeSet<(MonId, MonId)>,
+    pub cut_links: BTreeSet<(MonId, MonId)>,
     /// The monitors that have been in a quorum at any time so far.
     pub ever_in_quorum: BTreeSet<MonId>,
     pub victory_count: u32,
@@ -68,7 +68,7 @@ impl RealState {
         self.monitor(mon).state != State::Down && !self.monitor(mon).is_paused
     }
 
-    pub(crate) fn voters_for(&self, candidate: MonId) -> &[MonId] {
+    pub fn voters_for(&self, candidate: MonId) -> &[MonId] {
         self.voters_by_candidate_epoch.get(&(candidate, self.monitor(candidate).epoch)).map_or(&[], Vec::as_slice)
     }
 

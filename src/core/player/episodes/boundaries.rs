@@ -135,7 +135,7 @@ impl Episodes {
 
     /// Returns the actions that are still to come, grouped by time or repetition, and whether each group is periodic.
     /// Omits those after an unanswered question.
-    pub(crate) fn scheduled<'a>(&'a self, player: &'a Player) -> impl Iterator<Item = (&'a [Scripted], bool)> {
+    pub fn scheduled<'a>(&'a self, player: &'a Player) -> impl Iterator<Item = (&'a [Scripted], bool)> {
         let is_visible = |entry: &Scripted| player.question_time().is_none_or(|at| entry.at < at);
         let script = &self.script[..self.script.partition_point(is_visible)];
 

@@ -66,7 +66,7 @@ impl Fault {
         }
     }
 
-    pub(crate) const fn is_cut(&self) -> bool {
+    pub const fn is_cut(&self) -> bool {
         matches!(self, Self::Partition(_) | Self::Cut(_))
     }
 

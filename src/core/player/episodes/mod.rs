@@ -6,7 +6,7 @@
 //! rewrites it.
 
 mod analysis;
-pub(crate) mod blame;
+pub mod blame;
 pub(crate) mod boundaries;
 mod captions;
 pub mod conclusion;
@@ -23,7 +23,7 @@ pub mod scores;
 mod search;
 mod selection;
 pub mod step;
-pub(crate) mod sync_loops;
+pub mod sync_loops;
 mod voters;
 pub mod votes;
 
@@ -44,7 +44,7 @@ use step::Step;
 /// The simulation steps in one slice of work, times the number of monitors. Steps are slower in a large cluster.
 const WORK_PER_SLICE: usize = 75_000;
 /// The number of episodes before the current one that the page lists.
-pub(crate) const RECENT_EPISODES: usize = 6;
+pub const RECENT_EPISODES: usize = 6;
 
 /// An episode's place in the run, and its analysis once that is complete.
 #[derive(Clone, Debug)]
@@ -93,10 +93,10 @@ pub struct Episode<'a> {
     pub start: Time,
     pub first_event: u32,
     /// The start of the next episode, if the run has been played that far.
-    pub(crate) end: Option<Time>,
+    pub end: Option<Time>,
     /// The actions that have been applied.
     pub actions: &'a [Scripted],
-    pub(crate) is_periodic: bool,
+    pub is_periodic: bool,
     pub conclusion: Option<&'a Conclusion>,
     /// The steps so far, including those that only have a caption.
     pub all_steps: &'a [Step],
@@ -113,16 +113,16 @@ impl<'a> Episode<'a> {
     }
 
     /// Returns the time at which a step is best seen, before the next episode interrupts it.
-    pub(crate) fn moment_of(&self, step: &Step) -> Time {
+    pub fn moment_of(&self, step: &Step) -> Time {
         if self.end.is_some_and(|end| end <= step.moment) { step.at } else { step.moment }
     }
 }
 
 /// What the current episode will bring if no action interrupts it.
 #[derive(Clone, Copy)]
-pub(crate) struct Outlook<'a> {
-    pub(crate) phases: &'a [Phase],
-    pub(crate) conclusion: &'a Conclusion,
+pub struct Outlook<'a> {
+    pub phases: &'a [Phase],
+    pub conclusion: &'a Conclusion,
 }
 
 impl Episodes {
@@ -253,7 +253,7 @@ impl Episodes {
         self.current_entry(player).is_some_and(|entry| entry.analysis.is_some())
     }
 
-    pub(crate) fn outlook(&self, player: &Player) -> Option<Outlook<'_>> {
+    pub fn outlook(&self, player: &Player) -> Option<Outlook<'_>> {
         let analysis = self.current_entry(player)?.analysis.as_ref()?;
         Some(Outlook { phases: &analysis.phases, conclusion: &analysis.conclusion })
     }

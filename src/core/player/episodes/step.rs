@@ -26,15 +26,15 @@ pub struct Step {
     /// The round that the step reports on. For a new proposal, it is the round that has just failed.
     pub round: Option<Round>,
     /// Whether the step says what became of the votes in `round`.
-    pub(crate) explains_votes: bool,
+    pub explains_votes: bool,
     pub remarks: Vec<Remark>,
     /// The index of the step that caused this one, among all observed steps.
     pub(super) cause: Option<usize>,
     pub(crate) is_listed: bool,
     /// Whether the caption changes to this step. Each phase has at most one such step.
-    pub(crate) has_caption: bool,
+    pub has_caption: bool,
     /// When continuous playback changes to this caption, if there is time to read it.
-    pub(crate) playback_start: Option<Time>,
+    pub playback_start: Option<Time>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -279,7 +279,7 @@ impl StepKind {
     }
 
     /// Returns whether both are the same part of an election, whatever their reasons.
-    pub(crate) fn resembles(self, other: Self) -> bool {
+    pub fn resembles(self, other: Self) -> bool {
         discriminant(&self) == discriminant(&other) || (self.is_probe() && other.is_probe())
     }
 
@@ -336,7 +336,7 @@ impl Step {
     }
 
     /// Returns whether the state that the step's caption describes still exists.
-    pub(crate) fn is_current(&self, world: &World) -> bool {
+    pub fn is_current(&self, world: &World) -> bool {
         let monitor = world.monitor(self.mon);
         let is_electing = monitor.state == State::Electing && monitor.elector.epoch() == self.epoch;
         match self.kind {

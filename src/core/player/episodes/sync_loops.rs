@@ -6,7 +6,7 @@ use crate::mon::{MonId, State};
 use crate::sim::{EventId, MonSet, SyncSetback, World};
 
 /// Returns the monitors that are in a loop of syncs, grouped by its reason.
-pub(crate) fn sync_loops(world: &World) -> Vec<(SyncSetback, MonSet)> {
+pub fn sync_loops(world: &World) -> Vec<(SyncSetback, MonSet)> {
     let mut groups = Vec::new();
     for mon in world.by_addr().filter(|mon| loop_event(world, *mon).is_some()) {
         add_to_group(&mut groups, world.process(mon).syncs.setback, mon);

@@ -14,12 +14,12 @@ pub struct Round {
     pub candidate: MonId,
     /// The event in which the candidate proposed. It identifies the round.
     pub proposal: EventId,
-    pub(crate) start: Time,
+    pub start: Time,
     pub epoch: u32,
-    pub(crate) monmap_size: usize,
+    pub monmap_size: usize,
     /// The number of votes that win at the timeout.
-    pub(crate) needed: usize,
-    pub(crate) uses_scores: bool,
+    pub needed: usize,
+    pub uses_scores: bool,
     /// One for each monitor in the candidate's monmap, in rank order.
     pub votes: Vec<Vote>,
 }
@@ -110,7 +110,7 @@ impl VoteResult {
 }
 
 impl Round {
-    pub(crate) fn mons_where(&self, matches: &dyn Fn(VoteResult) -> bool) -> MonSet {
+    pub fn mons_where(&self, matches: &dyn Fn(VoteResult) -> bool) -> MonSet {
         self.votes.iter().filter(|vote| matches(vote.result)).map(|vote| vote.mon).collect()
     }
 

@@ -56,7 +56,7 @@ impl Player {
 
     /// Returns a copy that keeps only as many past events as a seek would restore. Unlike a clone, it does not get
     /// slower as the trace grows.
-    pub(crate) fn copy_with_recent_events(&self) -> Self {
+    pub fn copy_with_recent_events(&self) -> Self {
         let last_omitted_id = self.world.last_event().saturating_sub(RESTORED_EVENTS_BEFORE);
         Self {
             scenario: self.scenario.clone(),
@@ -248,7 +248,7 @@ impl Target {
 }
 
 /// Returns whether the event gets a marker on the timeline.
-pub(crate) fn is_mark(event: &Event) -> bool {
+pub fn is_mark(event: &Event) -> bool {
     match event.kind {
         // Mark every action except the cluster's initial boot.
         EventKind::User => event.at > Time::ZERO || event.mon.is_some(),

@@ -35,7 +35,7 @@ const FRAME_DURATION_US: u64 = 1_000_000;
 
 impl PhaseKind {
     /// Returns the default time on screen in microseconds, or `None` for steady phases, which play in real time.
-    pub(crate) const fn default_screen_time_us(self) -> Option<u64> {
+    pub const fn default_screen_time_us(self) -> Option<u64> {
         match self {
             Self::Quorum | Self::Blocked => None,
             Self::Probe | Self::Recover => Some(1_000_000),
@@ -155,7 +155,7 @@ impl Phases {
 
     /// Returns the end of the current phase or, if that is unknown, a time at which to look again. That is no later
     /// than the next action, which the lookahead of a large cluster may not have reached.
-    pub(crate) fn known_end(&self, player: &Player) -> Time {
+    pub fn known_end(&self, player: &Player) -> Time {
         if let Some(end) = self.current_phase(player).end {
             return end;
         }
@@ -166,7 +166,7 @@ impl Phases {
     }
 
     /// Moves `player` forward within the current phase. At its end, the next phase begins, even one without duration.
-    pub(crate) fn seek_within(&self, player: &mut Player, at: Time) {
+    pub fn seek_within(&self, player: &mut Player, at: Time) {
         if self.current_phase(player).end == Some(at) {
             self.seek_next(player);
         } else {

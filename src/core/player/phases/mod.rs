@@ -89,11 +89,11 @@ pub struct Phase {
     pub first_event: u32,
     /// The number of the round (one election attempt) that contains this phase. Each Quorum, Blocked or Commit phase
     /// gets its own number.
-    pub(crate) round: u32,
+    pub round: u32,
     /// The leading candidate or, from the victory on, the winner.
-    pub(crate) candidate: Option<MonId>,
+    pub candidate: Option<MonId>,
     /// The epoch of the candidate's proposal or victory.
-    pub(crate) epoch: u32,
+    pub epoch: u32,
     /// For a Detect phase, the monitor and the timer whose expiry ends the phase.
     timeout: Option<(MonId, Timer)>,
 }
@@ -102,17 +102,17 @@ pub struct Phase {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
     pub phase: Option<PhaseKind>,
-    pub(crate) candidate: Option<MonId>,
+    pub candidate: Option<MonId>,
     pub epoch: u32,
     /// The side of a partition that the phases describe. Empty if there is no partition.
     pub side: Vec<MonId>,
     /// The findings about a real cluster, most serious first. Empty for a simulation.
     pub findings: Vec<finding_mark::FindingMark>,
     /// The outcome of the current episode, once it has concluded.
-    pub(crate) outcome: Outcome,
-    pub(crate) faults: Vec<Fault>,
+    pub outcome: Outcome,
+    pub faults: Vec<Fault>,
     /// Whether periodic actions keep causing other faults than `faults`.
-    pub(crate) has_recurring_faults: bool,
+    pub has_recurring_faults: bool,
 }
 
 /// The phases of a run around the player's position, including those that are still to come.
@@ -145,7 +145,7 @@ impl Phases {
     }
 
     /// Like [`Self::update`], but does the outstanding work on the lookahead at once instead of in slices.
-    pub(crate) fn look_ahead_fully(&mut self, player: &Player) {
+    pub fn look_ahead_fully(&mut self, player: &Player) {
         // The first update notices a changed script, and lowers the limit to one slice.
         self.update(player);
         self.lookahead_events = MAX_LOOKAHEAD_EVENTS;
@@ -153,7 +153,7 @@ impl Phases {
     }
 
     /// Gives the result of [`Self::analyzed`], but reuses what is known about the run.
-    pub(crate) fn complete(&mut self, player: &Player) {
+    pub fn complete(&mut self, player: &Player) {
         self.look_ahead_fully(player);
         self.episodes.complete(player, 0);
     }
@@ -328,7 +328,7 @@ impl Phases {
     }
 
     /// Returns the indices of all phases in the same round as the phase at `index`.
-    pub(crate) fn round_indices(&self, index: usize) -> Range<usize> {
+    pub fn round_indices(&self, index: usize) -> Range<usize> {
         let Some(&Phase { round, .. }) = self.phases.get(index) else { return index..index };
         let start = self.phases.partition_point(|phase| phase.round < round);
         let end = self.phases.partition_point(|phase| phase.round <= round);
@@ -336,12 +336,12 @@ impl Phases {
     }
 
     /// Returns the monitors on the side of a partition that the phases describe. Empty if there is no partition.
-    pub(crate) fn followed_side<'a>(&self, world: &'a World) -> &'a [MonId] {
+    pub fn followed_side<'a>(&self, world: &'a World) -> &'a [MonId] {
         followed_side(world, self.followed_mon)
     }
 
     /// If the user has selected a side without a majority, returns its number of members and the number it needs.
-    pub(crate) fn followed_minority(&self, world: &World) -> Option<(usize, usize)> {
+    pub fn followed_minority(&self, world: &World) -> Option<(usize, usize)> {
         let selected_mon = self.followed_mon?;
         let side = followed_side(world, Some(selected_mon));
         if side.is_empty() {

@@ -49,7 +49,7 @@ pub struct TimeLapse(Vec<Period>);
 impl TimeLapse {
     /// Plans a playback from the position of `player` that takes about `limit_us` at most. It pauses at each of the
     /// `stops`, and ends at the last.
-    pub(crate) fn new(player: &Player, phases: &Phases, stops: &[Time], limit_us: u64) -> Self {
+    pub fn new(player: &Player, phases: &Phases, stops: &[Time], limit_us: u64) -> Self {
         let usual_periods = list_periods(player, phases.clone(), stops);
         if total_us(&usual_periods, &|_| true) <= limit_us {
             return Self::default();

@@ -4,7 +4,7 @@
 mod search;
 mod translation;
 
-pub(crate) use search::matches_query;
+pub use search::matches_query;
 pub(crate) use translation::{display_title, text_identity};
 
 use super::Scenario;

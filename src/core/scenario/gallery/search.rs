@@ -84,7 +84,7 @@ impl Entry {
     }
 }
 
-pub(crate) fn matches_query(text: &str, query: &str) -> bool {
+pub fn matches_query(text: &str, query: &str) -> bool {
     let text = text.to_ascii_lowercase();
     split_query(&query.to_ascii_lowercase()).iter().all(|word| has_word_starting_with(&text, word))
 }

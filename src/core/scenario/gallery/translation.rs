@@ -27,7 +27,7 @@ pub(crate) fn text_identity(text: &str) -> &str {
 
 impl Entry {
     /// Returns the id and English wording of each translatable text. A note is identified by its time.
-    pub(crate) fn translatable_texts(&self) -> Vec<(String, &'static str)> {
+    pub fn translatable_texts(&self) -> Vec<(String, &'static str)> {
         let slug = self.slug;
         let mut texts = vec![(format!("{slug}.title"), self.headline()), (format!("{slug}.summary"), self.summary)];
         texts.extend(self.timed_notes().map(|(time, note)| (format!("{slug}.note.{time}"), note)));

@@ -1,5 +1,4 @@
 //! The building blocks of URLs and embed snippets that contain or refer to a scenario.
 
-pub mod hosting;
 pub mod page_options;
 pub mod share_link;

@@ -77,7 +77,7 @@ impl MonRef {
     }
 }
 
-pub(crate) fn find_built_in_slug(slug: &str) -> Result<&'static str, DocError> {
+pub fn find_built_in_slug(slug: &str) -> Result<&'static str, DocError> {
     match gallery::find(slug) {
         Some(entry) => Ok(entry.slug),
         None => {
@@ -87,16 +87,16 @@ pub(crate) fn find_built_in_slug(slug: &str) -> Result<&'static str, DocError> {
     }
 }
 
-pub(crate) fn parse_seed(value: &str) -> Result<u64, DocError> {
+pub fn parse_seed(value: &str) -> Result<u64, DocError> {
     parse_number("seed", value, 1, (0, u64::MAX), Phrase::DocWholeNumber)
 }
 
-pub(crate) fn parse_theme(value: &str) -> Result<Theme, DocError> {
+pub fn parse_theme(value: &str) -> Result<Theme, DocError> {
     Ok(Theme::ALL[parse_choice("theme", Phrase::LinkTheme, value, &Theme::NAMES)?])
 }
 
 /// Parses a monitor reference. A number is an initial rank, and anything else is a name.
-pub(crate) fn parse_monitor(value: &str) -> Result<MonRef, DocError> {
+pub fn parse_monitor(value: &str) -> Result<MonRef, DocError> {
     let name = strip_mon_prefix(value);
     if Number::parse(value).is_none() && check_name(name).is_ok() {
         return Ok(MonRef::Name(name.to_owned()));
@@ -105,7 +105,7 @@ pub(crate) fn parse_monitor(value: &str) -> Result<MonRef, DocError> {
 }
 
 /// Parses a number, multiplies it by `scale`, and checks that the result is in the inclusive range.
-pub(crate) fn parse_number(
+pub fn parse_number(
     name: &str,
     value: &str,
     scale: u32,
@@ -116,12 +116,12 @@ pub(crate) fn parse_number(
     number.filter(|number| (min..=max).contains(number)).ok_or_else(|| invalid_value_error(name, value, expected))
 }
 
-pub(crate) fn parse_choice(name: &str, kind: Phrase, value: &str, choices: &[&str]) -> Result<usize, DocError> {
+pub fn parse_choice(name: &str, kind: Phrase, value: &str, choices: &[&str]) -> Result<usize, DocError> {
     choices.iter().position(|choice| *choice == value).ok_or_else(|| unknown_value_error(name, kind, value, choices))
 }
 
 /// Parses a boolean option. A flag without a value is on; `0` and `false` turn it off.
-pub(crate) fn parse_flag(name: &str, value: &str) -> Result<bool, DocError> {
+pub fn parse_flag(name: &str, value: &str) -> Result<bool, DocError> {
     match value {
         "" | "1" | "true" => Ok(true),
         "0" | "false" => Ok(false),
@@ -131,15 +131,15 @@ pub(crate) fn parse_flag(name: &str, value: &str) -> Result<bool, DocError> {
     }
 }
 
-pub(crate) fn option_error(name: &str, message: Phrase) -> DocError {
+pub fn option_error(name: &str, message: Phrase) -> DocError {
     with_option_name(name, DocError::new(Position::NOWHERE, message))
 }
 
-pub(crate) fn invalid_value_error(name: &str, value: &str, expected: Phrase) -> DocError {
+pub fn invalid_value_error(name: &str, value: &str, expected: Phrase) -> DocError {
     with_option_name(name, DocError::expected(Position::NOWHERE, quoted(value), expected))
 }
 
-pub(crate) fn unknown_value_error(name: &str, kind: Phrase, value: &str, choices: &[&str]) -> DocError {
+pub fn unknown_value_error(name: &str, kind: Phrase, value: &str, choices: &[&str]) -> DocError {
     with_option_name(name, DocError::unknown(Position::NOWHERE, kind, value, choices))
 }
 
@@ -149,7 +149,7 @@ fn with_option_name(name: &str, error: DocError) -> DocError {
 
 /// Decodes percent-encoding. On failure, returns the bytes before the invalid escape, or all bytes if they are not
 /// UTF-8.
-pub(crate) fn percent_decode(text: &str, plus_is_space: bool) -> Result<String, Vec<u8>> {
+pub fn percent_decode(text: &str, plus_is_space: bool) -> Result<String, Vec<u8>> {
     // `percent_decode_str` would keep an invalid escape as text, which would hide that a link is truncated.
     let invalid_escape = text.match_indices('%').find(|(offset, _)| !starts_with_hex_byte(&text[offset + 1..]));
     let valid_len = invalid_escape.map_or(text.len(), |(offset, _)| offset);

@@ -23,7 +23,7 @@ const BASE64URL: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_dec
 const ESCAPED_IN_DOCUMENT: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
 
 /// Returns the shorter encoding of a document. `compressed` is `text` compressed with zlib.
-pub(crate) fn encode_document(text: &str, compressed: Option<&[u8]>) -> String {
+pub fn encode_document(text: &str, compressed: Option<&[u8]>) -> String {
     let percent_encoded = utf8_percent_encode(text, ESCAPED_IN_DOCUMENT).to_string();
     match compressed.map(|bytes| BASE64URL.encode(bytes)) {
         Some(compressed) if compressed.len() < percent_encoded.len() => compressed,
@@ -42,7 +42,7 @@ fn decode_base64url(encoded: &str) -> Vec<u8> {
 }
 
 /// Decompresses a link's document. If it is corrupt, the error holds the complete lines that could be decoded.
-pub(crate) fn decompress(encoded: &str) -> Result<String, String> {
+pub fn decompress(encoded: &str) -> Result<String, String> {
     match decompress_to_vec_zlib_with_limit(&decode_base64url(encoded), crate::scenario::SAVED_MAX) {
         Ok(bytes) => String::from_utf8(bytes).map_err(|error| keep_complete_lines(error.into_bytes())),
         Err(error) => Err(keep_complete_lines(error.output)),
@@ -50,7 +50,7 @@ pub(crate) fn decompress(encoded: &str) -> Result<String, String> {
 }
 
 /// Returns the text up to the last newline that precedes any invalid UTF-8.
-pub(crate) fn keep_complete_lines(mut bytes: Vec<u8>) -> String {
+pub fn keep_complete_lines(mut bytes: Vec<u8>) -> String {
     let valid_len = std::str::from_utf8(&bytes).map_or_else(|error| error.valid_up_to(), str::len);
     let last_newline = bytes[..valid_len].iter().rposition(|byte| *byte == b'\n');
     bytes.truncate(last_newline.map_or(0, |last_newline| last_newline + 1));

@@ -8,7 +8,7 @@ mod names;
 mod negations;
 mod numbers;
 mod paths;
-pub(crate) mod positions;
+pub mod positions;
 mod script_state;
 mod setup;
 
@@ -18,10 +18,10 @@ use crate::sim::Action;
 use crate::text::{LocalizedText, Phrase};
 pub use claims::{has_expectation, looks_like_claim};
 pub use joined_lines::has_joined_lines;
-pub(crate) use names::check_references;
-pub(crate) use numbers::ambiguous_numbers;
-pub(crate) use script_state::ScriptState;
-pub(crate) use setup::{check_disallow, leaves_classic};
+pub use names::check_references;
+pub use numbers::ambiguous_numbers;
+pub use script_state::ScriptState;
+pub use setup::{check_disallow, leaves_classic};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Severity {
@@ -41,15 +41,15 @@ pub struct AuthorMistake {
     pub severity: Severity,
     pub at: Position,
     pub message: LocalizedText,
-    pub(crate) correction: Option<Correction>,
+    pub correction: Option<Correction>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Correction {
+pub struct Correction {
     /// Replaces the statement from the mistake's position to its end.
-    pub(crate) text: String,
+    pub text: String,
     /// The old and new text of each answer that the correction changes.
-    pub(crate) renamed_answers: Vec<(String, String)>,
+    pub renamed_answers: Vec<(String, String)>,
 }
 
 impl AuthorMistake {
@@ -57,7 +57,7 @@ impl AuthorMistake {
         Self { severity, at, message: message.into(), correction: None }
     }
 
-    pub(crate) fn error(at: Position, message: impl Into<LocalizedText>) -> Self {
+    pub fn error(at: Position, message: impl Into<LocalizedText>) -> Self {
         Self::new(Severity::Error, at, message)
     }
 

@@ -76,7 +76,7 @@ fn is_range(word: &str) -> bool {
 }
 
 /// Checks the monitors that the other lines refer to.
-pub(crate) fn check_references(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake> {
+pub fn check_references(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake> {
     let mut references = Vec::new();
     collect_references(tree, false, &mut references);
 

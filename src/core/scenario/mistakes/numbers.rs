@@ -5,7 +5,7 @@ use crate::scenario::syntax::{Data, Value, has_ambiguous_comma, parse_time};
 use crate::text::Phrase;
 
 /// Returns a warning for each number in `value` whose period may be a thousands separator.
-pub(crate) fn ambiguous_numbers(value: &Value) -> Vec<AuthorMistake> {
+pub fn ambiguous_numbers(value: &Value) -> Vec<AuthorMistake> {
     if matches!(value.data, Data::Number(_)) && may_separate_thousands(value.source_text()) {
         return vec![AuthorMistake::warning(value.at, Phrase::MistakeDecimalPoint.with("word", value.source_text()))];
     }

@@ -14,7 +14,7 @@ pub(crate) fn field_position(parent: &Value, name: &str) -> Position {
     field.map_or(Position::NOWHERE, |field| field.at)
 }
 
-pub(crate) fn list_items<'a>(parent: &'a Value, name: &str) -> &'a [Value] {
+pub fn list_items<'a>(parent: &'a Value, name: &str) -> &'a [Value] {
     find_field(parent.fields(), name).map_or_default(Value::items)
 }
 
@@ -30,7 +30,7 @@ pub(crate) fn item_position(parent: &Value, name: &str, index: usize) -> Positio
     items_by_time(parent, name).get(index).map_or(Position::NOWHERE, |item| item.at)
 }
 
-pub(crate) fn time_of(item: &Value) -> Option<Time> {
+pub fn time_of(item: &Value) -> Option<Time> {
     let node = Node::root(item);
     let milliseconds = node.get("at_ms").or_else(|| node.get("by_ms"))?;
     let micros = milliseconds.as_number()?.scaled(1_000)?;

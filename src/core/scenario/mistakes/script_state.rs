@@ -18,7 +18,7 @@ enum Process {
 
 /// What the actions so far have done to the processes and the links.
 #[derive(Clone)]
-pub(crate) struct ScriptState<'a> {
+pub struct ScriptState<'a> {
     scenario: &'a Scenario,
     processes: Vec<Process>,
     faulty_links: BTreeSet<(MonId, MonId)>,
@@ -28,7 +28,7 @@ pub(crate) struct ScriptState<'a> {
 }
 
 impl<'a> ScriptState<'a> {
-    pub(crate) fn new(scenario: &'a Scenario) -> Self {
+    pub fn new(scenario: &'a Scenario) -> Self {
         let can_exit = scenario.monitors.iter().any(|mon| {
             let has_own_features = mon.features.is_some() || mon.required_features.is_some();
             mon.release.is_some() || has_own_features || !mon.own_map.is_empty()
@@ -44,7 +44,7 @@ impl<'a> ScriptState<'a> {
     }
 
     /// Applies an action. Returns the reason if it has no effect.
-    pub(crate) fn apply(&mut self, action: &Action) -> Option<LocalizedText> {
+    pub fn apply(&mut self, action: &Action) -> Option<LocalizedText> {
         use Process::{Down, Paused, Running, Unknown};
         match action {
             Action::Boot(mons) if mons.is_empty() => self.boot(&self.members_that_start_up()),
@@ -81,7 +81,7 @@ impl<'a> ScriptState<'a> {
     }
 
     /// Whether `action` has an effect now, or after the reader has used one or two of `controls`.
-    pub(crate) fn can_have_effect(&self, action: &Action, controls: &[Action]) -> bool {
+    pub fn can_have_effect(&self, action: &Action, controls: &[Action]) -> bool {
         let has_effect = |state: &Self| state.clone().apply(action).is_none();
         let is_one_step_away = |state: &Self| state.successors(controls).any(|next| has_effect(&next));
         has_effect(self) || is_one_step_away(self) || self.successors(controls).any(|next| is_one_step_away(&next))

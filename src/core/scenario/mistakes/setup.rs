@@ -96,14 +96,14 @@ fn check_ignored_disallow(
 
 /// Reports the first `disallow` that precedes any change of strategy. `actions` must start under the classic strategy,
 /// which never commits that command.
-pub(crate) fn check_disallow(actions: &[Action], scenario: &Scenario) -> Option<LocalizedText> {
+pub fn check_disallow(actions: &[Action], scenario: &Scenario) -> Option<LocalizedText> {
     actions.iter().take_while(|action| !leaves_classic(action)).find_map(|action| {
         let Action::Disallow(mon) = action else { return None };
         Some(Phrase::MistakeClassic.with("name", &scenario.monitors[mon.index()].name))
     })
 }
 
-pub(crate) fn leaves_classic(action: &Action) -> bool {
+pub fn leaves_classic(action: &Action) -> bool {
     matches!(action, Action::SetStrategy(strategy) if *strategy != Strategy::Classic)
 }
 

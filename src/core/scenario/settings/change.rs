@@ -332,7 +332,7 @@ fn try_remap_condition(condition: &mut Condition, remapping: &MonitorRemapping, 
 #[doc(hidden)]
 impl Scenario {
     /// Removes the notes, questions, loops and `hide` lines. Returns whether there were any notes or questions.
-    pub(crate) fn remove_story(&mut self) -> bool {
+    pub fn remove_story(&mut self) -> bool {
         let had_story = self.has_story();
         self.hide.clear();
         self.loops.clear();
@@ -342,7 +342,7 @@ impl Scenario {
     }
 
     /// Replaces the title with that of Sandbox. It is stored in English, and translated when it is displayed.
-    pub(crate) fn use_sandbox_title(&mut self) {
+    pub fn use_sandbox_title(&mut self) {
         self.title = Lang::En.owned(Phrase::NavSandboxTitle);
         self.title_translations.clear();
     }

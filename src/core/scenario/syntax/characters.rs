@@ -30,7 +30,7 @@ pub(crate) fn plain_chars(text: &str) -> impl Iterator<Item = char> {
 }
 
 /// Splits a document into lines. In a document that uses `\n`, other line breaks can be part of a quoted text.
-pub(crate) fn split_lines(document: &str) -> impl Iterator<Item = &str> {
+pub fn split_lines(document: &str) -> impl Iterator<Item = &str> {
     let content = document.trim();
     let uses_line_feeds = content.contains('\n') || !content.contains(is_line_break);
     let lines = document.split(move |c| if uses_line_feeds { c == '\n' } else { is_line_break(c) });

@@ -4,7 +4,7 @@ use super::characters::to_plain;
 use super::error::Position;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Cursor<'a> {
+pub struct Cursor<'a> {
     /// The text that has not been consumed yet.
     pub(crate) rest: &'a str,
     pub(crate) position: Position,

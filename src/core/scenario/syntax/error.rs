@@ -69,22 +69,13 @@ impl DocError {
         std::mem::take(&mut self.0.later_errors)
     }
 
-    pub(crate) fn expected(
-        position: Position,
-        found: impl Into<LocalizedText>,
-        expected: impl Into<LocalizedText>,
-    ) -> Self {
+    pub fn expected(position: Position, found: impl Into<LocalizedText>, expected: impl Into<LocalizedText>) -> Self {
         Self::new(position, Phrase::DocExpected.with("expected", expected.into()).with("found", found.into()))
     }
 
     /// Creates the error for a word that is not one of `valid_words`. `kind` describes what was expected, such as "an
     /// action".
-    pub(crate) fn unknown(
-        position: Position,
-        kind: impl Into<LocalizedText>,
-        word: &str,
-        valid_words: &[&str],
-    ) -> Self {
+    pub fn unknown(position: Position, kind: impl Into<LocalizedText>, word: &str, valid_words: &[&str]) -> Self {
         let message = match intended_word(word, valid_words) {
             Some(candidate) => Phrase::DocUnknownNear.with("near", candidate),
             // Omit the valid choices if there are too many to read in one message.
@@ -131,12 +122,12 @@ impl fmt::Display for DocError {
 
 impl std::error::Error for DocError {}
 
-pub(crate) fn quoted(word: &str) -> LocalizedText {
+pub fn quoted(word: &str) -> LocalizedText {
     Phrase::DocWord.with("word", shorten(word))
 }
 
 /// Truncates a long word with an ellipsis, for use in an error message.
-pub(crate) fn shorten(word: &str) -> String {
+pub fn shorten(word: &str) -> String {
     let word = passwords::mask(word);
     const MAX_CHARS: usize = 60;
     let mut excerpt: String = word.chars().take(MAX_CHARS).collect();

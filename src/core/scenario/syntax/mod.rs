@@ -1,6 +1,6 @@
 //! The value tree with source positions, its JSON parser, and parse errors.
 
-pub(crate) mod characters;
+pub mod characters;
 mod cursor;
 mod error;
 pub mod json;
@@ -12,11 +12,11 @@ mod value;
 
 pub(crate) use cursor::Cursor;
 pub use error::{DocError, Mistake, Position};
-pub(crate) use error::{quoted, shorten};
-pub(crate) use node::Node;
+pub use error::{quoted, shorten};
+pub use node::Node;
 pub use number::Number;
 pub(crate) use number::has_ambiguous_comma;
 pub(crate) use spelling::{closest_match, intended_word};
-pub(crate) use time::{format_duration, take_range_start, take_time};
+pub use time::{format_duration, take_range_start, take_time};
 pub use time::{parse_time, parse_time_with_default_unit};
 pub use value::{DEPTH_MAX, Data, Field, Value};

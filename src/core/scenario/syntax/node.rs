@@ -8,8 +8,8 @@ use crate::text::{LocalizedText, Phrase};
 
 /// A value and its path from the document's root.
 #[derive(Clone, Copy)]
-pub(crate) struct Node<'a> {
-    pub(crate) value: &'a Value,
+pub struct Node<'a> {
+    pub value: &'a Value,
     parent: Option<&'a Node<'a>>,
     /// The field name or list index that leads from `parent` to this node.
     last_segment: PathSegment<'a>,
@@ -23,7 +23,7 @@ enum PathSegment<'a> {
 }
 
 impl<'a> Node<'a> {
-    pub(crate) const fn root(value: &'a Value) -> Self {
+    pub const fn root(value: &'a Value) -> Self {
         Self { value, parent: None, last_segment: PathSegment::Root }
     }
 
@@ -110,7 +110,7 @@ impl<'a> Node<'a> {
     }
 
     /// Returns the field `name`, treating `null` as missing.
-    pub(crate) fn get<'b>(&'b self, name: &str) -> Option<Node<'b>> {
+    pub fn get<'b>(&'b self, name: &str) -> Option<Node<'b>> {
         self.get_including_null(name).filter(|node| node.value.data != Data::Null)
     }
 
@@ -137,7 +137,7 @@ impl<'a> Node<'a> {
     }
 
     /// Iterates over the items of a list. Any other value is treated as a list of one item.
-    pub(crate) fn items_or_self<'b>(&'b self) -> impl Iterator<Item = Node<'b>> {
+    pub fn items_or_self<'b>(&'b self) -> impl Iterator<Item = Node<'b>> {
         let sole_item = if self.is_list() { None } else { Some(*self) };
         self.item_nodes(self.value.items()).chain(sole_item)
     }
@@ -163,7 +163,7 @@ impl<'a> Node<'a> {
     }
 
     /// Reads an optional boolean field, which defaults to false.
-    pub(crate) fn read_flag(&self, name: &str) -> Result<bool, DocError> {
+    pub fn read_flag(&self, name: &str) -> Result<bool, DocError> {
         self.get(name).map_or(Ok(false), |field| field.bool())
     }
 

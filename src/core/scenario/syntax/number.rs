@@ -19,9 +19,9 @@ pub struct Number {
 const MILLION: u32 = 1_000_000;
 
 impl Number {
-    pub(crate) const MINUS_ONE: Self = Self { is_negative: true, integer_part: 1, millionths: 0 };
+    pub const MINUS_ONE: Self = Self { is_negative: true, integer_part: 1, millionths: 0 };
 
-    pub(crate) const fn whole(integer: u64) -> Self {
+    pub const fn whole(integer: u64) -> Self {
         Self::from_parts(integer, 0)
     }
 

@@ -29,7 +29,7 @@ pub fn parse_time_with_default_unit(text: &str, unit_us: u64) -> Option<u64> {
 }
 
 /// Consumes a time. After a failure, the cursor's position is unspecified.
-pub(crate) fn take_time(cursor: &mut Cursor<'_>) -> Option<u64> {
+pub fn take_time(cursor: &mut Cursor<'_>) -> Option<u64> {
     let mut previous = take_component(cursor)?;
     let mut total_us = previous.micros;
     loop {
@@ -50,7 +50,7 @@ pub(crate) fn take_time(cursor: &mut Cursor<'_>) -> Option<u64> {
 
 /// Consumes the start of a range such as `20ms..60ms` or `20-60 ms`, and leaves the cursor at the second time. Returns
 /// the first time and its source text.
-pub(crate) fn take_range_start<'a>(cursor: &mut Cursor<'a>) -> Option<(u64, &'a str)> {
+pub fn take_range_start<'a>(cursor: &mut Cursor<'a>) -> Option<(u64, &'a str)> {
     let start = cursor.clone();
     let time = take_time(cursor);
     // The first time may lack its unit, so go back and read only a number.
@@ -106,7 +106,7 @@ fn take_number_text<'a>(cursor: &mut Cursor<'a>) -> &'a str {
 }
 
 /// Formats microseconds in a suitable unit: `12s`, `1.5s`, `20ms`, `40us`.
-pub(crate) fn format_duration(micros: u64) -> String {
+pub fn format_duration(micros: u64) -> String {
     if micros >= 1_000_000 || micros == 0 {
         format!("{}s", Number::millionths(micros))
     } else if micros.is_multiple_of(1_000) {

@@ -2,8 +2,8 @@
 
 use monscope_core::input::instant::Instant;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::QuotedLine;
-use monscope_core::view::stage::provenance::EvidenceLevel;
+use monscope_view::source::QuotedLine;
+use monscope_view::stage::provenance::EvidenceLevel;
 
 use crate::evidence::logs::{Certainty, Election, Kind, Line, Reason, Run, TimeBounds};
 use crate::report::events::describe;

@@ -5,7 +5,7 @@ use std::ops::Range;
 use monscope_core::mon::Time;
 use monscope_core::player::phases::finding_mark::{FindingMark, MarkSymbol};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::recording::{Election, Monitor, Period, Recording, TimedMark};
+use monscope_view::source::recording::{Election, Monitor, Period, Recording, TimedMark};
 
 use super::{id_of, time_of};
 use crate::findings::{Cause, Confidence, Finding, Severity};

@@ -14,10 +14,10 @@ use monscope_core::mon::Time;
 use monscope_core::mon::rank::MONITORS_MAX;
 use monscope_core::status_import::observation::parse_rank_placeholder;
 use monscope_core::text::Lang;
-use monscope_core::view::recording::{
+use monscope_view::source::recording::{
     LATEST_STATE_DURATION_US, Monitor, Origin, Period, QuorumStatus, Recording, Status,
 };
-use monscope_core::view::stage::provenance::EvidenceLevel;
+use monscope_view::stage::provenance::EvidenceLevel;
 
 use crate::evidence::observation::Evidence;
 use crate::findings::Cause;

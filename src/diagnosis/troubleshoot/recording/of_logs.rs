@@ -3,8 +3,8 @@
 use monscope_core::input::instant::Instant;
 use monscope_core::mon::rank::MONITORS_MAX;
 use monscope_core::text::Lang;
-use monscope_core::view::recording::{Election, Event, Monitor, Period, Recording, Status};
-use monscope_core::view::stage::provenance::EvidenceLevel;
+use monscope_view::source::recording::{Election, Event, Monitor, Period, Recording, Status};
+use monscope_view::stage::provenance::EvidenceLevel;
 
 use super::events::DescribedEvent;
 use super::{events, time_of};

@@ -2,8 +2,8 @@
 
 use monscope_core::mon::State;
 use monscope_core::mon::rank::MONITORS_MAX;
-use monscope_core::view::recording::{Election, Monitor, Origin, Period, QuorumStatus, Recording, Status};
-use monscope_core::view::stage::provenance::EvidenceLevel;
+use monscope_view::source::recording::{Election, Monitor, Origin, Period, QuorumStatus, Recording, Status};
+use monscope_view::stage::provenance::EvidenceLevel;
 
 use super::display_name;
 use crate::evidence::observation::Evidence;

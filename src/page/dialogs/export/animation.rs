@@ -4,9 +4,9 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use js_sys::{Array, Uint8Array};
-use monscope_core::share::Opening;
 use monscope_core::text::{Line, Phrase};
-use monscope_core::view::caption::scenario_name;
+use monscope_view::share::Opening;
+use monscope_view::wording::caption::scenario_name;
 use wasm_bindgen::JsCast;
 use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
 

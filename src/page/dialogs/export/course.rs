@@ -2,8 +2,8 @@
 
 use futures::future::join_all;
 use monscope_core::lesson::{LessonPath, pack_course};
-use monscope_core::share::file_errors;
 use monscope_core::text::{Lang, LocalizedText, Phrase};
+use monscope_view::share::file_errors;
 
 use super::file;
 use crate::page::browser::{FetchError, fetch_latest, scripts};

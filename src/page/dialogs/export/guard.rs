@@ -1,9 +1,9 @@
 //! Keeps a scenario with errors from being shared, embedded or exported.
 
-use monscope_core::editor::Draft;
-use monscope_core::share::ExportError;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::caption::scenario_name;
+use monscope_view::editor::Draft;
+use monscope_view::share::ExportError;
+use monscope_view::wording::caption::scenario_name;
 use yew::prelude::*;
 
 use super::file;

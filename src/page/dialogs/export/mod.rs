@@ -8,12 +8,12 @@ mod print;
 mod trace;
 mod web_page;
 
-use monscope_core::share::Opening;
 use monscope_core::text::Phrase;
-use monscope_core::view::caption::{file_name_at, run_name, title};
-use monscope_core::view::draw::{Palette, Picture, svg};
-use monscope_core::view::image::{ImageOptions, Window, picture_of, picture_with_phases};
-use monscope_core::view::sequence::{SequenceLayout, SequenceOptions};
+use monscope_view::draw::{Palette, Picture, svg};
+use monscope_view::export::image::{ImageOptions, Window, picture_of, picture_with_phases};
+use monscope_view::panels::sequence::{SequenceLayout, SequenceOptions};
+use monscope_view::share::Opening;
+use monscope_view::wording::caption::{file_name_at, run_name, title};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;

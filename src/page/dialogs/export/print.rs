@@ -1,7 +1,7 @@
 //! The print layout: a handout that shows the run at the current playback position.
 
 use monscope_core::text::{Lang, Phrase, escape_xml};
-use monscope_core::view::image::{ImageOptions, Window};
+use monscope_view::export::image::{ImageOptions, Window};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,12 +2,12 @@
 
 use js_sys::encode_uri_component;
 use monscope_core::lesson::LessonPath;
-use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::share::{Opening, Shared};
 use monscope_core::text::{Lang, LocalizedText, Phrase, escape_xml};
-use monscope_core::view::caption::{scenario_name, title};
-use monscope_core::view::note;
+use monscope_view::page_url::PageUrl;
+use monscope_view::share::{Opening, Shared};
+use monscope_view::wording::caption::{scenario_name, title};
+use monscope_view::wording::note;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! The Embed dialog: a snippet to paste into another page, and a live preview.
 
-use monscope_core::page_url::PageUrl;
-use monscope_core::page_url::embed::snippet;
-use monscope_core::scenario::links::hosting::{EMBED_FOLDER, Host, embed_command};
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::share::{Opening, Shared};
 use monscope_core::text::{Lang, Phrase};
+use monscope_view::page_url::PageUrl;
+use monscope_view::page_url::embed::snippet;
+use monscope_view::page_url::hosting::{EMBED_FOLDER, Host, embed_command};
+use monscope_view::share::{Opening, Shared};
 use web_sys::Element;
 use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};

@@ -3,13 +3,13 @@
 use std::num::NonZeroU32;
 
 use monscope_core::mon::MonId;
-use monscope_core::page_url::PageUrl;
 use monscope_core::player::Player;
-use monscope_core::scenario::links::hosting::is_local_hostname;
 use monscope_core::scenario::links::page_options::{MonRef, Panel};
-use monscope_core::share::{Opening, Shared};
 use monscope_core::sim::EventId;
 use monscope_core::text::Line;
+use monscope_view::page_url::PageUrl;
+use monscope_view::page_url::hosting::is_local_hostname;
+use monscope_view::share::{Opening, Shared};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Url;
 use yew::prelude::*;

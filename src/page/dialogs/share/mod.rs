@@ -5,12 +5,12 @@ mod embed;
 mod link;
 mod names;
 
-use monscope_core::editor::Draft;
 use monscope_core::mon::Time;
-use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::Origin;
-use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::text::{LocalizedText, Phrase, thousandths};
+use monscope_view::editor::Draft;
+use monscope_view::page_url::{Mode, PageUrl};
+use monscope_view::share::{Opening, Sender, Shared};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Says what a link, an embed or an export reveals about a real cluster, and offers to replace its names.
 
 use monscope_core::player::Player;
-use monscope_core::share::{Disclosure, Shared};
 use monscope_core::text::Phrase;
+use monscope_view::share::{Disclosure, Shared};
 use web_sys::Element;
 use yew::prelude::*;
 

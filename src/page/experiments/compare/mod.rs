@@ -10,7 +10,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::settings::Setting;
 use monscope_core::scenario::{Scenario, Scripted};
 use monscope_core::text::{LocalizedText, Phrase};
-use monscope_core::view::wording::settings::setting_description;
+use monscope_view::wording::settings::setting_description;
 use yew::prelude::*;
 
 use super::form::text_field;

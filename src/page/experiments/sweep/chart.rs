@@ -3,7 +3,7 @@
 use monscope_core::experiment::{Bin, Distribution, Tally};
 use monscope_core::mon::{Span, Time};
 use monscope_core::text::{Lang, LocalizedText, Phrase};
-use monscope_core::view::histogram::HistogramAxis;
+use monscope_view::panels::histogram::HistogramAxis;
 use yew::prelude::*;
 
 use crate::page::browser::host::focus;

@@ -10,7 +10,7 @@ use monscope_core::mon::MonId;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{DroppedParts, Setting, Settings};
 use monscope_core::text::{Line, Phrase};
-use monscope_core::view::action_text::{ActionForm, describe_action};
+use monscope_view::wording::action_text::{ActionForm, describe_action};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use monscope_core::mon::Edition;
 use monscope_core::scenario::settings::{Group, Kind, Setting, SettingError};
 use monscope_core::sim::Session;
 use monscope_core::text::{Lang, Phrase, decimal};
-use monscope_core::view::wording::settings::{
+use monscope_view::wording::settings::{
     describe_setting_error, group_heading, setting_description, setting_label, setting_unit,
 };
 use web_sys::HtmlInputElement;

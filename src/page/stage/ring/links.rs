@@ -1,8 +1,8 @@
 //! The SVG elements of the links between monitors.
 
-use monscope_core::view::draw::Shape;
-use monscope_core::view::draw::svg::tenths;
-use monscope_core::view::stage::display::Link;
+use monscope_view::draw::Shape;
+use monscope_view::draw::svg::tenths;
+use monscope_view::stage::display::Link;
 use web_sys::Element;
 
 use crate::page::stage::shape_group::{ShapeGroup, append_svg, set_attr};

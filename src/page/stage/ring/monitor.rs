@@ -1,9 +1,9 @@
 //! The SVG elements of one monitor.
 
 use monscope_core::mon::MonId;
-use monscope_core::view::draw::Point;
-use monscope_core::view::draw::svg::tenths;
-use monscope_core::view::stage::display::DrawnMonitor;
+use monscope_view::draw::Point;
+use monscope_view::draw::svg::tenths;
+use monscope_view::stage::display::DrawnMonitor;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 

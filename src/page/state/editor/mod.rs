@@ -6,15 +6,15 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use monscope_core::editor::assist::TextEdit;
-use monscope_core::editor::history::TextHistory;
-use monscope_core::editor::store::{DraftContent, DraftStore, SavedDraft};
-use monscope_core::editor::{Draft, rounded_now};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Phrase, stable_hash};
-use monscope_core::view::caption::title;
+use monscope_view::editor::assist::TextEdit;
+use monscope_view::editor::history::TextHistory;
+use monscope_view::editor::store::{DraftContent, DraftStore, SavedDraft};
+use monscope_view::editor::{Draft, rounded_now};
+use monscope_view::wording::caption::title;
 
 use super::{Change, PageHandle};
 use crate::page::browser::{BrowserBackend, StorageHandle, now_ms, site};

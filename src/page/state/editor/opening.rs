@@ -1,12 +1,12 @@
 //! Finds the draft that matches the current run, and switches between editing and previewing it.
 
-use monscope_core::editor::Draft;
-use monscope_core::editor::history::TextHistory;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Phrase;
 use monscope_diagnosis::troubleshoot::cluster_key;
+use monscope_view::editor::Draft;
+use monscope_view::editor::history::TextHistory;
 use wasm_bindgen_futures::spawn_local;
 
 use super::{EDITOR_TAB, EditSession, SavedDraft, fingerprint, is_unchanged_run_of};

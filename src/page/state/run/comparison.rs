@@ -11,7 +11,7 @@ use std::rc::{Rc, Weak};
 use monscope_core::experiment::Comparison;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::view::recording::Recording;
+use monscope_view::source::recording::Recording;
 
 use super::seek::seek_blocking;
 use super::{RunHandle, RunState};

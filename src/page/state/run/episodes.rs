@@ -5,8 +5,8 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::phases::Phases;
 use monscope_core::text::Lang;
-use monscope_core::view::episodes::{EpisodeText, EpisodeView, episode_views};
-use monscope_core::view::{Direction, SkipUnit};
+use monscope_view::episodes::{EpisodeText, EpisodeView, episode_views};
+use monscope_view::source::{Direction, SkipUnit};
 
 use super::{RunHandle, RunState};
 use crate::page::browser::prefers_reduced_motion;

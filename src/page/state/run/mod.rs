@@ -30,11 +30,11 @@ use monscope_core::player::{Clock, Player};
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::scenario::{Overlay, Scenario};
 use monscope_core::sim::{Action, BadAction, EventId};
-use monscope_core::view::Source;
-use monscope_core::view::image::Window;
-use monscope_core::view::practice::Practice;
-use monscope_core::view::recording::Recording;
-use monscope_core::view::stage::scene::Scene;
+use monscope_view::export::image::Window;
+use monscope_view::learn::practice::Practice;
+use monscope_view::source::Source;
+use monscope_view::source::recording::Recording;
+use monscope_view::stage::scene::Scene;
 
 use comparison::ComparisonRole;
 use features::{AppFeatures, Features, FigureFeatures};

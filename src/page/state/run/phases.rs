@@ -4,7 +4,7 @@ use monscope_core::mon::{MonId, Time};
 use monscope_core::player::phases::Phases;
 use monscope_core::player::phases::time_lapse::TimeLapse;
 use monscope_core::player::{Clock, Player};
-use monscope_core::view::phase_bar::PhaseSegment;
+use monscope_view::timeline::phase_bar::PhaseSegment;
 
 use super::{RunHandle, RunState};
 

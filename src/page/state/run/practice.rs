@@ -2,7 +2,7 @@
 
 use monscope_core::lesson::AnswerReport;
 use monscope_core::player::Player;
-use monscope_core::view::practice::{Practice, PracticeCommand};
+use monscope_view::learn::practice::{Practice, PracticeCommand};
 
 use super::{RunHandle, RunState};
 

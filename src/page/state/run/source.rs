@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use monscope_core::mon::Time;
-use monscope_core::view::Source;
-use monscope_core::view::image::Window;
-use monscope_core::view::recording::{Recording, Replay};
+use monscope_view::export::image::Window;
+use monscope_view::source::Source;
+use monscope_view::source::recording::{Recording, Replay};
 
 use super::{RunHandle, RunState};
 

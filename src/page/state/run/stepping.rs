@@ -2,7 +2,7 @@
 
 use monscope_core::mon::Time;
 use monscope_core::sim::{Event, EventId};
-use monscope_core::view::{Direction, SkipUnit};
+use monscope_view::source::{Direction, SkipUnit};
 
 use super::{RunHandle, reschedule_frames};
 

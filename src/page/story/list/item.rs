@@ -5,12 +5,12 @@ use std::rc::Rc;
 use monscope_core::lesson::Progress;
 use monscope_core::lesson::outline::{LearnEntry, ListedLesson};
 use monscope_core::mon::Time;
-use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::article::{Article, PRIMER};
-use monscope_core::view::caption::title;
-use monscope_core::view::practice::Practice;
+use monscope_view::learn::article::{Article, PRIMER};
+use monscope_view::learn::practice::Practice;
+use monscope_view::page_url::PageUrl;
+use monscope_view::wording::caption::title;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -5,10 +5,10 @@ mod lessons;
 mod thumbnail;
 
 use monscope_core::lesson::outline::LearnEntry;
-use monscope_core::page_url::PageUrl;
-use monscope_core::storage::{Area, PROGRESS_KEY};
 use monscope_core::text::Phrase;
-use monscope_core::view::article::Article;
+use monscope_view::learn::article::Article;
+use monscope_view::page_url::PageUrl;
+use monscope_view::storage::{Area, PROGRESS_KEY};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement};

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
 use monscope_core::lesson::outline::LearnEntry;
-use monscope_core::view::thumbnail::entry_thumbnail;
+use monscope_view::export::thumbnail::entry_thumbnail;
 use yew::prelude::*;
 
 thread_local! {

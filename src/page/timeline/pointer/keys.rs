@@ -1,6 +1,6 @@
 //! The timeline's keyboard controls: the standard slider keys, plus zooming and panning.
 
-use monscope_core::view::{Direction, SkipUnit};
+use monscope_view::source::{Direction, SkipUnit};
 use web_sys::KeyboardEvent;
 
 use super::TimelineController;

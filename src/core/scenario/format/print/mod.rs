@@ -20,7 +20,7 @@ impl Scenario {
     }
 
     /// Like [`Self::to_text`], but refers to monitors by name, as the page does.
-    pub(crate) fn to_text_with_names(&self) -> String {
+    pub fn to_text_with_names(&self) -> String {
         self.unsolved_line() + &text::print(value::encode_scenario(&Names::by_name(self)).fields(), self)
     }
 
@@ -54,7 +54,7 @@ impl Scenario {
     }
 
     /// Like [`Self::action_line`], but refers to monitors by name.
-    pub(crate) fn action_line_with_names(&self, at: Time, action: &Action) -> String {
+    pub fn action_line_with_names(&self, at: Time, action: &Action) -> String {
         text::format_statement("at", &actions::to_timed_fields("at_ms", at, action, &Names::by_name(self)))
     }
 

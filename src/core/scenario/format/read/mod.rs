@@ -4,7 +4,7 @@ mod lesson;
 mod lists;
 mod mons;
 
-pub(crate) use mons::{MonResolver, check_location, check_name, extend_monitors};
+pub use mons::{MonResolver, check_location, check_name, extend_monitors};
 
 use super::grammar::{actions, changes, conditions as grammar};
 use super::keywords;
@@ -37,7 +37,7 @@ pub(crate) fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
 }
 
 /// Reads everything except the questions and the comparison, whose code a figure does not download.
-pub(crate) fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
+pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
     let doc = Node::root(value);
     doc.check_fields(Phrase::DocScenarioField, &super::text::top_level_field_names())?;
     if let Some(node) = doc.get("monscope")

@@ -10,7 +10,7 @@ use crate::sim::{MonSpec, Starts};
 use crate::text::{LocalizedText, Phrase};
 
 /// Resolves monitor names and initial ranks to ids.
-pub(crate) struct MonResolver<'a> {
+pub struct MonResolver<'a> {
     specs: &'a [MonSpec],
     mons_by_rank: &'a [MonId],
 }
@@ -114,7 +114,7 @@ impl<'a> MonResolver<'a> {
 }
 
 /// Validates a monitor's name, given without the `mon.` prefix.
-pub(crate) fn check_name(name: &str) -> Result<(), LocalizedText> {
+pub fn check_name(name: &str) -> Result<(), LocalizedText> {
     check_identifier(name, Phrase::DocMonName)
 }
 
@@ -131,7 +131,7 @@ fn check_identifier(name: &str, label: Phrase) -> Result<(), LocalizedText> {
 }
 
 /// Validates a location. Rejects a number or a `mon.` prefix, which would parse as a reference to a monitor.
-pub(crate) fn check_location(location: &str) -> Result<(), LocalizedText> {
+pub fn check_location(location: &str) -> Result<(), LocalizedText> {
     if Number::parse(location).is_some() || strip_mon_prefix(location) != location {
         return Err(Phrase::DocMonAsLocation.with("name", shorten(location)));
     }
@@ -198,7 +198,7 @@ fn read_members(node: &Node<'_>) -> Result<Vec<MonSpec>, DocError> {
 }
 
 /// Returns `specs` followed by the monitors that the statements in `value` introduce.
-pub(crate) fn extend_monitors(value: &Value, specs: &[MonSpec]) -> Result<Vec<MonSpec>, DocError> {
+pub fn extend_monitors(value: &Value, specs: &[MonSpec]) -> Result<Vec<MonSpec>, DocError> {
     let doc = Node::root(value);
     let mut specs = specs.to_vec();
     add_non_members(&doc, &mut specs)?;

@@ -18,7 +18,7 @@ pub(super) use parts::{OPTION, RULE};
 pub(crate) use print::{format_statement, print};
 pub(crate) use recognize::{ends_with_statement, is_mistaken_statement, is_statement, is_unmistakable_statement};
 pub(crate) use suggest::intended_keyword;
-pub(crate) use token::{TokenKind, quote, quote_if_punctuated};
+pub use token::{TokenKind, quote, quote_if_punctuated};
 
 use std::collections::BTreeSet;
 
@@ -157,13 +157,13 @@ pub(crate) fn top_level_field_names() -> Vec<&'static str> {
 }
 
 /// Returns whether `keyword` begins a line that extends an earlier statement, as a translation does.
-pub(crate) fn is_continuation(keyword: &str) -> bool {
+pub fn is_continuation(keyword: &str) -> bool {
     STATEMENTS.iter().any(|statement| statement.keyword == keyword && matches!(statement.target, Target::Above))
 }
 
 /// Returns whether `keyword` begins a statement that configures the cluster, the network or the display. `title` and
 /// `engine` describe the document itself, so they are not settings.
-pub(crate) fn is_setting(keyword: &str) -> bool {
+pub fn is_setting(keyword: &str) -> bool {
     let is_setting_target =
         |target| matches!(target, Target::Document | Target::Object(_) | Target::List("mon" | "rules_off"));
     !["title", "engine"].contains(&keyword)
@@ -171,7 +171,7 @@ pub(crate) fn is_setting(keyword: &str) -> bool {
 }
 
 /// Returns a line's keyword, or `""` if it begins with anything else. `None` for a blank line or a comment.
-pub(crate) fn statement_keyword(text: &str) -> Option<&'static str> {
+pub fn statement_keyword(text: &str) -> Option<&'static str> {
     let mut line = Line::detached(text);
     if line.require_end().is_ok() {
         return None;
@@ -186,7 +186,7 @@ pub(crate) fn statement_keyword(text: &str) -> Option<&'static str> {
 }
 
 /// Returns the time of an action, a note, a question or an expectation, even if the rest of the line is invalid.
-pub(crate) fn statement_time(text: &str) -> Option<Time> {
+pub fn statement_time(text: &str) -> Option<Time> {
     let mut line = Line::detached(text);
     match take_keyword(&mut line)?.keyword {
         "at" | "note" | "ask" => {}
@@ -203,14 +203,14 @@ pub(crate) fn statement_time(text: &str) -> Option<Time> {
 }
 
 /// Returns the name of the option that an `option` line sets.
-pub(crate) fn option_name(text: &str) -> Option<String> {
+pub fn option_name(text: &str) -> Option<String> {
     let mut line = Line::detached(text);
     take_keyword(&mut line)?;
     Some(line.next_label(Phrase::DocOptionSuch).ok()?.keyword())
 }
 
 /// Whether a line has the syntax of a statement. Its values may still be invalid.
-pub(crate) fn has_valid_syntax(text: &str) -> bool {
+pub fn has_valid_syntax(text: &str) -> bool {
     matches!(parse_statement(&mut Line::detached(text)), Some((_, Ok(_))))
 }
 
@@ -224,7 +224,7 @@ pub(crate) fn parse(text: &str) -> Result<Value, DocError> {
 }
 
 /// Parses one statement that refers to the monitors of `scenario`.
-pub(crate) fn parse_for(statement: &str, scenario: &Scenario) -> Result<Value, DocError> {
+pub fn parse_for(statement: &str, scenario: &Scenario) -> Result<Value, DocError> {
     // With the prefix, a keyword such as `serving` ends a list even if a monitor has that name: see `Line::parse_list`.
     let names = scenario.monitors.iter().map(|mon| ["mon.", &mon.name].concat()).collect();
     let mut parser = Parser { names, ..Parser::default() };

@@ -67,7 +67,7 @@ fn token_role(token: &Token<'_>, expected: Option<ExpectedToken>) -> TokenRole {
 }
 
 /// Returns the words that can follow `line_prefix`, for completion.
-pub(crate) fn completions(line_prefix: &str, scenario: &Scenario) -> Vec<String> {
+pub fn completions(line_prefix: &str, scenario: &Scenario) -> Vec<String> {
     // Parse with and without a trailing dummy word. With it, a list parser looks for another item; without it, the
     // parser moves on to the next argument. Both are valid completions.
     let text_with_dummy = format!("{line_prefix} x");

@@ -14,7 +14,7 @@ const QUOTES: [(&str, &str); 6] =
     [("\"", "\""), ("“”„＂", "”“＂\""), ("«»", "«»"), ("‹", "›"), ("'‘‚", "'’‘"), ("「", "」")];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TokenKind {
+pub enum TokenKind {
     Unquoted,
     Quoted,
     /// One of [`OPERATORS`], or `-`.
@@ -192,12 +192,12 @@ fn take_escape(cursor: &mut Cursor<'_>, closings: &str) -> Option<char> {
     Some(escaped)
 }
 
-pub(crate) fn quote(text: &str) -> String {
+pub fn quote(text: &str) -> String {
     let text = text.replace('\\', "\\\\").replace('"', "\\\"");
     ["\"", &text.replace('\n', "\\n").replace('\t', "\\t"), "\""].concat()
 }
 
 /// Quotes a name that ends with a period, which would otherwise be read as punctuation.
-pub(crate) fn quote_if_punctuated(name: &str) -> String {
+pub fn quote_if_punctuated(name: &str) -> String {
     if name.ends_with('.') { quote(name) } else { name.to_owned() }
 }

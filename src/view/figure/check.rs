@@ -1,0 +1,278 @@
+//! Checks a figure and its links without a browser, as a reader who follows the links in order would see them.
+
+use std::rc::Rc;
+
+use monscope_core::input::source_errors::source_errors;
+use monscope_core::lint::{Linter, Severity};
+use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::player::culprit::seconds;
+use monscope_core::player::phases::Phases;
+use monscope_core::scenario::mistakes::{has_expectation, has_joined_lines};
+use monscope_core::scenario::syntax::{DocError, Position};
+use monscope_core::scenario::{Scenario, parse};
+use monscope_core::sim::Action;
+use monscope_core::text::{Lang, Phrase};
+
+use super::calls::{CallTarget, check_class};
+use super::clip::Clip;
+use super::cue::FigurePosition;
+use super::effects::{check_buttons, check_effects, find_useless_action};
+use super::links::LinkAttributes;
+use super::mistakes::{check_controls, offered_actions};
+use super::planner::{Plan, Planner};
+use super::spec::{FigureSpec, attribute_error, without_secrets};
+use super::subject::{Subject, link_ends};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FindingKind {
+    /// The figure or link does something other than its author wrote, or it has a claim that cannot be tested.
+    Invalid,
+    FalseClaim,
+    /// The figure may still work as its author wrote, for example after the reader has clicked a button.
+    ProbableMistake,
+    /// A lesser problem, which must not fail a build.
+    Warning,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// The index of the link, or `None` if the finding is about the figure.
+    pub link: Option<usize>,
+    pub kind: FindingKind,
+    pub error: DocError,
+}
+
+impl Finding {
+    const fn about_figure(kind: FindingKind, error: DocError) -> Self {
+        Self { link: None, kind, error }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct FigureReport {
+    pub findings: Vec<Finding>,
+    /// The caption on which each link stops. Badges and invalid links have none.
+    pub captions: Vec<Option<String>>,
+    /// The time at which the figure opens, or `None` if it cannot play.
+    pub start: Option<Time>,
+}
+
+/// Checks a figure. The arguments are those of [`FigureSpec::parse`].
+pub fn check_figure(
+    text: &str,
+    get_attribute: &dyn Fn(&str) -> Option<String>,
+    links: &[LinkAttributes],
+    lang: Lang,
+) -> FigureReport {
+    let mut report = FigureReport { captions: vec![None; links.len()], ..FigureReport::default() };
+    let spec = match FigureSpec::parse(text, get_attribute, links) {
+        Ok(spec) => spec,
+        Err(first_error) => {
+            for source_error in source_errors(text, first_error) {
+                report.findings.push(Finding::about_figure(FindingKind::Invalid, source_error.error));
+            }
+            report.findings.extend(check_line_breaks(text));
+            return report;
+        }
+    };
+    report.start = Some(spec.from);
+
+    // Read the text again, because the figure treats a reader's saved actions as the author's.
+    let mut scenario = parse(text).unwrap_or_else(|_| spec.scenario.clone());
+    scenario.seed = spec.scenario.seed;
+    scenario.monitors.clone_from(&spec.scenario.monitors);
+    let offered_actions = offered_actions(&spec, links);
+    report.findings = check_scenario(text, &scenario, &offered_actions);
+    report
+        .findings
+        .extend(check_buttons(&spec, &offered_actions).map(|error| Finding::about_figure(FindingKind::Invalid, error)));
+    let buttons = get_attribute("actions").map(without_secrets).unwrap_or_default();
+    check_controls(&spec, &buttons, links, &mut report.findings);
+    let mut planner = Planner::new(&spec, links);
+    let mut position = planner.opening(&spec);
+    report.findings.extend(check_code(&spec, get_attribute, links, &position.player));
+    report.findings.extend(check_notes(&spec, links, &position.player));
+
+    // Without `steps`, a link plays the reader's run, in which a button may have caused the phase or the call.
+    let follows_buttons = !spec.has_steps && (!spec.actions.is_empty() || !spec.clicks.is_empty());
+    let lacks_target = |error: &DocError| {
+        error.message.contains(Phrase::FigureNoPhase) || error.message.contains(Phrase::FigureNoNextCall)
+    };
+    for (index, link) in links.iter().enumerate() {
+        // A claim is tested only if its link plays.
+        let may_lack_target = follows_buttons && link.expect.is_none();
+        let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
+        match check_link(&spec, (link, index), &offered_actions, &mut planner, &mut position, lang, &mut add_finding) {
+            Ok(caption) => report.captions[index] = caption,
+            Err(error) if may_lack_target && lacks_target(&error) => add_finding(FindingKind::ProbableMistake, error),
+            Err(error) => add_finding(FindingKind::Invalid, error),
+        }
+    }
+    report
+}
+
+/// Checks `mon` and `function`. `player` is at the figure's start.
+fn check_code(
+    spec: &FigureSpec,
+    get_attribute: &dyn Fn(&str) -> Option<String>,
+    links: &[LinkAttributes],
+    player: &Player,
+) -> Option<Finding> {
+    let Some(code) = spec.code() else {
+        let name = ["mon", "function"].into_iter().find(|name| get_attribute(name).is_some())?;
+        let error = attribute_error(name, Phrase::FigureNeedsCode);
+        return Some(Finding::about_figure(FindingKind::Invalid, error));
+    };
+
+    if let Some(function) = get_attribute("function")
+        && let Some(error) = check_class("function", &without_secrets(function), spec.scenario.edition)
+    {
+        return Some(Finding::about_figure(FindingKind::Invalid, error));
+    }
+    check_call_is_shown(spec, code.target()?, links, player)
+}
+
+/// Checks that the reader gets to see a call of the figure's function. `start` is at the figure's start.
+fn check_call_is_shown(
+    spec: &FigureSpec,
+    target: CallTarget,
+    links: &[LinkAttributes],
+    start: &Player,
+) -> Option<Finding> {
+    let has_call = |end: Player| target.is_called_since(start, &end);
+    let mut ends = link_ends(spec, links).map(|(_, end)| end.player).peekable();
+
+    if spec.has_steps && ends.peek().is_some() {
+        if ends.any(has_call) {
+            return None;
+        }
+        let error = attribute_error("function", Phrase::FigureNoStepCall);
+        return Some(Finding::about_figure(FindingKind::Warning, error));
+    }
+
+    let mut clip_end = start.clone();
+    clip_end.seek(Clip::new(spec, start, &Phases::new(start)).end());
+    let opens_on_call = target.find_latest(start, 0).is_some();
+    if opens_on_call || ends.any(has_call) || has_call(clip_end) {
+        return None;
+    }
+
+    // The figure still shows the function's listing, which may be all that its author wants.
+    let kind = if spec.has_steps { FindingKind::Warning } else { FindingKind::ProbableMistake };
+    Some(Finding::about_figure(kind, attribute_error("function", Phrase::FigureNoCall)))
+}
+
+/// Reports the first note that no link shows, in a figure whose events all come from its links.
+fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> Option<Finding> {
+    // Actions at 0 s count as part of the cluster's setup.
+    let has_own_actions = start.script().iter().any(|entry| entry.at >= spec.from && entry.at > Time::ZERO);
+    let has_link_actions = links.iter().any(|link| link.actions.is_some());
+    if spec.is_built_in() || has_own_actions || !has_link_actions {
+        return None;
+    }
+
+    let mut hidden_times: Vec<Time> = start.steps().filter(|at| *at > spec.from).collect();
+    if hidden_times.is_empty() {
+        return None;
+    }
+    for (link_start, Subject { player, clip, .. }) in link_ends(spec, links) {
+        let note_times = clip.note_times(&player);
+        let is_shown = |at: &Time| note_times.contains(at) && (link_start..=player.now()).contains(at);
+        hidden_times.retain(|at| !is_shown(at));
+    }
+
+    let first_hidden_at = hidden_times.first()?;
+    let phrase = if spec.has_steps { Phrase::FigureNoteSkipped } else { Phrase::FigureNoteNeedsSteps };
+    let message = phrase.with("time", seconds(first_hidden_at.since(Time::ZERO)));
+    Some(Finding::about_figure(FindingKind::Invalid, DocError::new(Position::NOWHERE, message)))
+}
+
+/// Follows the link at `index` from `position`, and returns its final caption.
+fn check_link(
+    spec: &FigureSpec,
+    (attributes, index): (&LinkAttributes, usize),
+    offered_actions: &[Action],
+    planner: &mut Planner,
+    position: &mut Rc<FigurePosition>,
+    lang: Lang,
+    add_finding: &mut dyn FnMut(FindingKind, DocError),
+) -> Result<Option<String>, DocError> {
+    let link = attributes.parse(&spec.scenario)?;
+    if !attributes.is_step() {
+        if !link.claims.is_empty() {
+            return Err(attribute_error("data-expect", Phrase::FigureClaimWithoutStep));
+        }
+        return Ok(None);
+    }
+
+    if !spec.has_steps {
+        if link.resets {
+            add_finding(FindingKind::Invalid, attribute_error("data-reset", Phrase::FigureNeedsSteps));
+        } else if !link.claims.is_empty() {
+            add_finding(FindingKind::ProbableMistake, attribute_error("data-expect", Phrase::FigureNeedsSteps));
+        }
+    }
+    if let Some(target) = &attributes.play
+        && let Some(error) = check_class("data-play", target, spec.scenario.edition)
+    {
+        add_finding(FindingKind::Invalid, error);
+    }
+
+    let Plan { start, cue, end } = planner.plan(spec, index, &|| position.clone())?;
+    if let Some(error) = check_effects(&link.actions, &start.as_ref().unwrap_or(position).player) {
+        // Without `steps`, the reader may give the action its effect with another link or a button.
+        let is_certain = spec.has_steps || find_useless_action(spec, &link.actions, offered_actions).is_some();
+        add_finding(if is_certain { FindingKind::Invalid } else { FindingKind::ProbableMistake }, error);
+    }
+    *position = end;
+
+    let player = &position.player;
+    // After a limit has stopped the run, the claims would be tested against stale state.
+    if !link.claims.is_empty() && player.is_full() {
+        return Err(attribute_error("data-expect", Phrase::ClaimUnchecked));
+    }
+    for error in &cue.false_claims {
+        add_finding(FindingKind::FalseClaim, error.clone());
+    }
+
+    let mut phases = position.phases.clone();
+    phases.complete(player);
+    let caption = cue.clip.caption(player, &phases, lang).text();
+    let Some(call) = cue.call() else { return Ok(Some(caption)) };
+
+    // Without a browser, an author needs both which call this is and what the monitor decided.
+    let summary = call.summary(player, lang).text();
+    let explanation = if caption == summary { call.explanation(player, lang).map(|line| line.text()) } else { None };
+    Ok(Some([summary, explanation.unwrap_or(caption)].join(" ")))
+}
+
+/// Lists the mistakes of a scenario, which was read from `text`. `controls` are the actions that its figure offers.
+pub fn check_scenario(text: &str, scenario: &Scenario, controls: &[Action]) -> Vec<Finding> {
+    // Another seed can contradict a built-in scenario, but its claims are not the author's.
+    let is_built_in = text.trim().is_empty();
+
+    let mut findings = Vec::from_iter(check_line_breaks(text));
+    for mistake in Linter::with_controls(text, scenario, controls).finish() {
+        let kind = match mistake.severity {
+            Severity::Warning => FindingKind::Warning,
+            _ if is_built_in => FindingKind::ProbableMistake,
+            Severity::Error | Severity::Unchecked => FindingKind::Invalid,
+            Severity::FalseClaim => FindingKind::FalseClaim,
+        };
+        findings.push(Finding::about_figure(kind, mistake.to_error()));
+    }
+    findings
+}
+
+fn check_line_breaks(text: &str) -> Option<Finding> {
+    if !has_joined_lines(text) {
+        return None;
+    }
+
+    // A comment may quote a statement, but an `expect` statement there would be a claim that is never tested.
+    let mut line_tails = text.lines().filter_map(|line| Some(line.trim().split_once(char::is_whitespace)?.1));
+    let may_be_comment = text.trim().lines().count() > 1 && text.contains('#') && !line_tails.any(has_expectation);
+    let kind = if may_be_comment { FindingKind::ProbableMistake } else { FindingKind::Invalid };
+    Some(Finding::about_figure(kind, DocError::new(Position::NOWHERE, Phrase::FigureJoinedLines)))
+}

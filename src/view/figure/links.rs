@@ -1,0 +1,146 @@
+//! Reads the links in the surrounding text that control a figure.
+
+use monscope_core::lint::claim::Claim;
+use monscope_core::mon::{MonId, Time};
+use monscope_core::player::phases::PhaseKind;
+use monscope_core::scenario::Scenario;
+use monscope_core::scenario::links::page_options::{parse_choice, parse_flag, parse_monitor};
+use monscope_core::scenario::syntax::DocError;
+use monscope_core::sim::Action;
+use monscope_core::text::Phrase;
+
+use super::actions::{parse_actions, split_list};
+use super::calls::{CallTarget, function_names};
+use super::spec::{attribute_error, parse_time, without_secrets};
+use crate::panels::code::function_name;
+use crate::stage::display::MonitorStyle;
+use crate::stage::scene::MonScene;
+
+const PHASES_BY_NAME: [(&str, PhaseKind); 8] = [
+    ("detect", PhaseKind::Detect),
+    ("probe", PhaseKind::Probe),
+    ("propose", PhaseKind::Propose),
+    ("vote", PhaseKind::Vote),
+    ("wait", PhaseKind::Wait),
+    ("victory", PhaseKind::Victory),
+    ("recover", PhaseKind::Recover),
+    ("commit", PhaseKind::Commit),
+];
+
+/// The election phase, time or call that a `data-play` link refers to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum PlayTarget {
+    Phase(PhaseKind),
+    Time(Time),
+    Call(CallTarget),
+}
+
+/// The parsed attributes of one link. They take effect in the order of the fields.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ProseLink {
+    pub(super) resets: bool,
+    pub(super) actions: Vec<Action>,
+    pub(super) play: Option<PlayTarget>,
+    pub(super) claims: Vec<Claim>,
+    pub monitor: Option<MonId>,
+}
+
+impl ProseLink {
+    /// Returns the function and the monitor that `data-play` names, if it does.
+    pub const fn call_target(&self) -> Option<CallTarget> {
+        if let Some(PlayTarget::Call(target)) = self.play { Some(target) } else { None }
+    }
+}
+
+/// The attributes of one link as written. They can be parsed only after all links have introduced their monitors.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LinkAttributes {
+    reset: Option<String>,
+    pub(super) actions: Option<String>,
+    pub(super) play: Option<String>,
+    pub(super) expect: Option<String>,
+    monitor: Option<String>,
+}
+
+impl LinkAttributes {
+    pub fn read(get_attribute: &dyn Fn(&str) -> Option<String>) -> Self {
+        let read = |name| get_attribute(name).map(without_secrets);
+        Self {
+            reset: read("data-reset"),
+            actions: read("data-do"),
+            play: read("data-play"),
+            expect: read("data-expect"),
+            monitor: read("data-mon"),
+        }
+    }
+
+    /// Returns whether the link controls playback, and is not just a monitor's badge.
+    pub const fn is_step(&self) -> bool {
+        self.actions.is_some() || self.play.is_some() || self.reset.is_some()
+    }
+
+    pub fn parse(&self, scenario: &Scenario) -> Result<ProseLink, DocError> {
+        let mut link = ProseLink::default();
+        if let Some(value) = &self.reset {
+            link.resets = parse_flag("data-reset", value)?;
+        }
+        if let Some(list) = &self.actions {
+            link.actions = parse_actions("data-do", list, scenario)?;
+            if link.actions.is_empty() {
+                return Err(attribute_error("data-do", Phrase::FigureNoAction));
+            }
+        }
+        if let Some(value) = &self.play {
+            link.play = Some(parse_target(value.trim(), scenario)?);
+        }
+        if let Some(list) = &self.expect {
+            link.claims = parse_claims(list, scenario)?;
+        }
+        if let Some(name) = &self.monitor {
+            let monitor = parse_monitor(name.trim()).and_then(|monitor| monitor.find(scenario));
+            link.monitor = Some(monitor.map_err(|error| error.with_path("data-mon".into()))?);
+        }
+        Ok(link)
+    }
+}
+
+fn parse_claims(list: &str, scenario: &Scenario) -> Result<Vec<Claim>, DocError> {
+    let mut claims = Vec::new();
+    for text in split_list(list) {
+        let claim = Claim::parse(&text, scenario).map_err(|error| error.with_path("data-expect".into()))?;
+        claims.push(claim);
+    }
+
+    if claims.is_empty() {
+        return Err(attribute_error("data-expect", Phrase::FigureNoClaim));
+    }
+    Ok(claims)
+}
+
+fn parse_target(value: &str, scenario: &Scenario) -> Result<PlayTarget, DocError> {
+    if value.starts_with(char::is_numeric) {
+        return parse_time("data-play", value).map(PlayTarget::Time);
+    }
+
+    let names = PHASES_BY_NAME.map(|(name, _)| name);
+    match value.split_whitespace().collect::<Vec<_>>()[..] {
+        // The function may have parameters, as in `defer(int who)`.
+        [function, .., "on", mon] => return CallTarget::parse(function, mon, scenario).map(PlayTarget::Call),
+        // `victory` is both a phase and a function.
+        [name] if names.contains(&name) => {}
+        [first_word, ..] if function_names(scenario.edition).contains(&function_name(first_word)) => {
+            let message = Phrase::FigureCallSyntax.with("function", function_name(first_word));
+            return Err(attribute_error("data-play", message));
+        }
+        _ => {}
+    }
+
+    let index = parse_choice("data-play", Phrase::FigurePhase, value, &names)?;
+    let (_, kind) = PHASES_BY_NAME[index];
+    Ok(PlayTarget::Phase(kind))
+}
+
+/// Returns the border, text and fill colors of the monitor badge in a `data-mon` link.
+pub fn badge_colors(monitor: &MonScene) -> [&'static str; 3] {
+    MonitorStyle::from_monitor(monitor).hues()
+}

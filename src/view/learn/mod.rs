@@ -1,0 +1,5 @@
+//! Practice, and the articles and sections of the manual that the page links to.
+
+pub mod article;
+pub mod manual;
+pub mod practice;

@@ -1,0 +1,34 @@
+//! The values of the URL's `mode` parameter.
+
+use monscope_core::mon::named;
+use monscope_core::scenario::links::page_options::parse_choice;
+use monscope_core::scenario::syntax::DocError;
+use monscope_core::text::Phrase;
+
+named! {
+    /// One of the three modes of the standalone page.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Mode by name {
+        Learn => "learn",
+        Sandbox => "sandbox",
+        Troubleshoot => "troubleshoot",
+    }
+}
+
+impl Mode {
+    pub const fn label(self) -> Phrase {
+        match self {
+            Self::Learn => Phrase::NavLearn,
+            Self::Sandbox => Phrase::NavSandbox,
+            Self::Troubleshoot => Phrase::NavTroubleshoot,
+        }
+    }
+
+    pub(super) fn parse(value: &str) -> Result<Self, DocError> {
+        // Older links have this name.
+        if value == "stories" {
+            return Ok(Self::Learn);
+        }
+        Ok(Self::ALL[parse_choice("mode", Phrase::LinkMode, value, &Self::NAMES)?])
+    }
+}

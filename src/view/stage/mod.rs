@@ -1,0 +1,35 @@
+//! The cluster view: the ring of monitors with their labels, links and messages in flight.
+
+pub mod annotations;
+pub mod announcements;
+mod crowd;
+pub mod display;
+pub mod emphasis;
+mod findings;
+mod gauge;
+pub mod headline;
+pub mod in_motion;
+pub mod label;
+mod label_drawing;
+mod label_status;
+pub mod layout;
+pub(crate) mod lease_pulse;
+pub(crate) mod legend;
+mod links;
+pub mod menu;
+pub(crate) mod message_label;
+pub mod narration;
+pub mod overlay;
+mod overlay_drawing;
+pub mod partition;
+mod partition_layout;
+pub mod provenance;
+mod regions;
+pub mod release_caveat;
+pub mod reveal;
+mod ring_layout;
+pub mod scene;
+pub mod scene_of_player;
+mod sites;
+pub mod symbols;
+pub mod verdict;
