@@ -37,10 +37,12 @@ fn ci_tests_the_minimum_rust_version() {
 
 #[test]
 fn the_readmes_for_registries_have_no_relative_links_or_placeholders() {
-    assert_eq!(env!("CARGO_PKG_README").replace('\\', "/"), "src/README.md");
-    for readme in
-        [include_str!("../src/README.md"), include_str!("../www/README.md"), include_str!("../www/sphinx/README.md")]
-    {
+    assert_eq!(env!("CARGO_PKG_README").replace('\\', "/"), "src/app/README.md");
+    for readme in [
+        include_str!("../src/app/README.md"),
+        include_str!("../www/README.md"),
+        include_str!("../www/sphinx/README.md"),
+    ] {
         for line in readme.lines() {
             let has_relative_link = line.split("](").skip(1).any(|target| !target.starts_with("https://"));
             assert!(!has_relative_link && !line.contains("<URL"), "{line}");

@@ -14,17 +14,30 @@ type DependencyRules = &'static [(&'static str, &'static [&'static str])];
 
 const CORE_DEPENDENCIES: DependencyRules = &[
     ("text", &[]),
-    ("scenario", &["mon", "sim", "text"]),
-    ("sim", &["mon"]),
-    ("status_import", &["mon", "scenario", "sim", "text"]),
-    ("input", &["mon", "scenario", "sim", "status_import", "text"]),
-    ("experiment", &["mon", "player", "scenario", "sim", "text"]),
-    ("player", &["mon", "scenario", "sim", "text"]),
-    ("storage", &["lesson"]),
-    ("editor", &["input", "lint", "mon", "player", "scenario", "sim", "storage", "text"]),
-    ("lesson", &["mon", "player", "scenario", "sim", "text"]),
-    ("lint", &["input", "lesson", "mon", "player", "scenario", "sim", "text"]),
-    ("share", &["editor", "figure", "input", "lesson", "lint", "mon", "page_url", "player", "scenario", "sim", "text"]),
+    ("scenario", &["text"]),
+    ("status_import", &["scenario", "text"]),
+    ("input", &["scenario", "status_import", "text"]),
+    ("player", &["scenario", "text"]),
+    ("experiment", &["player", "scenario", "text"]),
+    ("lesson", &["player", "scenario", "text"]),
+    ("lint", &["input", "lesson", "player", "scenario", "text"]),
+];
+
+const VIEW_DEPENDENCIES: DependencyRules = &[
+    ("wording", &[]),
+    ("draw", &[]),
+    ("episodes", &["wording"]),
+    ("panels", &["draw", "wording"]),
+    ("stage", &["draw", "episodes", "panels", "wording"]),
+    ("timeline", &["draw", "episodes", "stage", "wording"]),
+    ("source", &["panels", "stage", "timeline", "wording"]),
+    ("learn", &["episodes", "panels", "stage", "wording"]),
+    ("export", &["draw", "episodes", "learn", "source", "stage", "timeline", "wording"]),
+    ("figure", &["episodes", "panels", "source", "stage", "wording"]),
+    ("page_url", &["learn"]),
+    ("storage", &[]),
+    ("editor", &["storage"]),
+    ("share", &["editor", "figure", "page_url"]),
 ];
 
 const DIAGNOSIS_DEPENDENCIES: DependencyRules = &[
@@ -175,8 +188,8 @@ fn dependencies(root: &str, crate_path: &str) -> BTreeMap<(String, String), Stri
     let files = files();
     let mut top_modules: BTreeSet<&str> =
         files.iter().filter_map(|file| modules(&file.path, root).first().copied()).collect();
-    // The core re-exports the crate `monscope-mon` under this name.
-    top_modules.insert("mon");
+    // Any module may use its crate's phrases.
+    top_modules.remove("phrase");
     let mut dependencies = BTreeMap::new();
     for file in &files {
         let modules = modules(&file.path, root);
@@ -206,8 +219,12 @@ fn module_references_are_found_in_paths_and_use_groups() {
 #[test]
 fn module_dependencies_follow_the_layers_and_have_no_cycles() {
     check_dependencies(&dependencies("src/core/", "crate::"), CORE_DEPENDENCIES);
+    check_dependencies(&dependencies("src/view/", "crate::"), VIEW_DEPENDENCIES);
+    for folder in ["export", "learn", "panels", "wording"] {
+        check_dependencies(&dependencies(&format!("src/view/{folder}/"), &format!("crate::{folder}::")), &[]);
+    }
     check_dependencies(&dependencies("src/diagnosis/", "crate::"), DIAGNOSIS_DEPENDENCIES);
-    check_dependencies(&dependencies("src/page/", "crate::page::"), PAGE_DEPENDENCIES);
+    check_dependencies(&dependencies("src/page/", "crate::"), PAGE_DEPENDENCIES);
 }
 
 fn check_dependencies(dependencies: &BTreeMap<(String, String), String>, rules: DependencyRules) {
@@ -233,10 +250,10 @@ fn check_dependencies(dependencies: &BTreeMap<(String, String), String>, rules: 
 }
 
 #[test]
-fn the_monitor_the_core_and_the_diagnosis_depend_on_no_web_crate() {
+fn the_crates_below_the_page_depend_on_no_web_crate() {
     let files = files();
     let mut errors = Vec::new();
-    for root in ["src/mon/", "src/core/", "src/diagnosis/"] {
+    for root in ["src/mon/", "src/sim/", "src/core/", "src/view/", "src/diagnosis/"] {
         let manifest = read(&format!("{root}Cargo.toml"));
         for name in WEB_CRATES {
             if manifest.lines().any(|line| line.trim_start().starts_with(name)) {
@@ -294,7 +311,7 @@ fn the_page_has_no_inline_styles_or_script_urls() {
     let mut errors = Vec::new();
     for file in files() {
         // Exported images and web pages stand alone, so they must embed their styles.
-        let is_page = !file.path.starts_with("src/core/")
+        let is_page = !file.path.starts_with("src/view/")
             && !file.path.ends_with("export/web_page.html")
             && ["src/", "www/", "index.html"].iter().any(|start| file.path.starts_with(start));
         for (number, line) in file.lines().filter(|_| is_page) {

@@ -21,7 +21,7 @@ const TESTED_ELSEWHERE: &[(&str, &str)] = &[
     ("json", "tests/e2e/manual.test.mjs"),
     ("yaml", "tests/e2e/manual.test.mjs"),
     ("handlebars", "tests/e2e/manual.test.mjs"),
-    ("rust", "src/lib.rs"),
+    ("rust", "src/page/lib.rs"),
     ("python", "tests/sphinx/test_extension.py"),
 ];
 
@@ -49,7 +49,7 @@ fn exists(path: &str) -> bool {
 
 fn pages() -> Vec<Page> {
     let guides = ["CHANGELOG.md", "CONTRIBUTING.md"];
-    let readmes = ["README.md", "README.zh.md", "src/README.md", "www/README.md", "www/sphinx/README.md"];
+    let readmes = ["README.md", "README.zh.md", "src/app/README.md", "www/README.md", "www/sphinx/README.md"];
     let mut paths: Vec<String> = guides.into_iter().chain(readmes).map(str::to_owned).collect();
     collect_pages("docs", &mut paths);
     collect_pages("examples/embed", &mut paths);

@@ -1,4 +1,4 @@
-// Carries jobs to the worker (src/worker) and their responses back. Only Rust knows what the bytes mean.
+// Carries jobs to the worker (src/page/worker) and their responses back. Only Rust knows what the bytes mean.
 
 /**
  * @typedef {{

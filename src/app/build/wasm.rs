@@ -13,18 +13,8 @@ pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
 
 /// Paths in the page's package that trigger a rebuild when they change. `www` and the other crates are watched
 /// separately.
-pub(crate) const SOURCE_PATHS: [&str; 10] = [
-    "CHANGELOG.md",
-    "Cargo.lock",
-    "Cargo.toml",
-    "docs",
-    "index.html",
-    "src/worker",
-    "src/figure.rs",
-    "src/lib.rs",
-    "src/main.rs",
-    "src/page",
-];
+pub(crate) const SOURCE_PATHS: [&str; 6] =
+    ["CHANGELOG.md", "Cargo.lock", "Cargo.toml", "docs", "index.html", "src/page"];
 
 /// The monscope crates that the page depends on, without their prefix.
 pub(crate) const PAGE_DEPENDENCIES: [&str; 5] = ["mon", "sim", "core", "view", "diagnosis"];

@@ -8,8 +8,8 @@ use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
 use yew::prelude::*;
 
-use crate::page::panels;
-use crate::page::state::{Change, FirstScreen, PageHandle, RunHandle, View, use_run};
+use crate::panels;
+use crate::state::{Change, FirstScreen, PageHandle, RunHandle, View, use_run};
 
 /// Returns the value of `data-first-screen`. Once the page has shown the hidden parts, in any run, they stay.
 #[hook]

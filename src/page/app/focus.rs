@@ -6,7 +6,7 @@ use std::rc::Rc;
 use web_sys::{Element, window};
 use yew::prelude::*;
 
-use crate::page::browser::host::{focus, shadow_root};
+use crate::browser::host::{focus, shadow_root};
 
 /// Pairs of selectors: a container, and the element to focus when a focused control in that container disappears.
 const FOCUS_FALLBACKS: [(&str, &str); 6] = [

@@ -2,8 +2,8 @@
 
 use monscope_core::scenario::links::page_options::Panel;
 
-use crate::page::state::{EDITOR_TAB, PageHandle, View};
-use crate::page::{panels, story, troubleshoot};
+use crate::state::{EDITOR_TAB, PageHandle, View};
+use crate::{panels, story, troubleshoot};
 
 /// The content of the text column, which determines the layout.
 #[derive(Clone, Copy, PartialEq, Eq)]

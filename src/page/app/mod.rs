@@ -49,7 +49,7 @@ use layout::{CaptionPlace, ColumnContent, Layout};
 const MAX_PHONE_WIDTH_PX: i32 = 639;
 
 /// The state that the page starts with.
-pub(super) struct InitialState {
+pub(crate) struct InitialState {
     pub run: RunHandle,
     pub ring: Ring,
     pub ui: UiState,
@@ -71,12 +71,12 @@ impl PartialEq for InitialState {
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct AppProps {
+pub(crate) struct AppProps {
     pub initial_state: Rc<InitialState>,
 }
 
 #[component]
-pub(super) fn App(props: &AppProps) -> Html {
+pub(crate) fn App(props: &AppProps) -> Html {
     let initial = &props.initial_state;
     let standalone = initial.standalone;
     let ui = use_reducer(|| initial.ui.clone());

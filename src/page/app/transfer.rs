@@ -5,9 +5,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, Element};
 use yew::prelude::*;
 
-use crate::page::browser::use_element;
-use crate::page::state::{Change, PageHandle};
-use crate::page::troubleshoot;
+use crate::browser::use_element;
+use crate::state::{Change, PageHandle};
+use crate::troubleshoot;
 
 pub(super) fn on_drag_over(page: &PageHandle, event: DragEvent) {
     event.prevent_default();

@@ -16,10 +16,10 @@ use super::browser::icon;
 use super::stage::svg;
 use super::state::{RunHandle, use_run};
 use super::widgets::icon_button;
-pub(super) use listing::Listing;
+pub(crate) use listing::Listing;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct DecisionProps {
+pub(crate) struct DecisionProps {
     pub run: RunHandle,
     pub mon: MonId,
     pub event: Option<EventId>,
@@ -33,7 +33,7 @@ pub(super) struct DecisionProps {
 }
 
 #[component]
-pub(super) fn DecisionView(props: &DecisionProps) -> Html {
+pub(crate) fn DecisionView(props: &DecisionProps) -> Html {
     let &DecisionProps { ref run, mon, event, lang, function, ref on_story } = props;
     let shows_variables = use_state(|| false);
     let history = use_run(run, |run| (run.revision().loads, run.revision().history));
@@ -76,13 +76,13 @@ fn foldable_variables(variables: &[FieldChange], is_open: UseStateHandle<bool>, 
     }
 }
 
-pub(super) fn variable_table(variables: &[FieldChange]) -> Html {
+pub(crate) fn variable_table(variables: &[FieldChange]) -> Html {
     let render_row = |row: &FieldChange| html! { <div><dt>{ row.name }</dt><dd>{ svg::line(&row.text) }</dd></div> };
     html! { <dl class="variables">{ for variables.iter().map(render_row) }</dl> }
 }
 
 /// Formats `phrase` with the name of `mon`.
-pub(super) fn about_monitor(phrase: Phrase, run: &RunHandle, mon: MonId, lang: Lang) -> String {
+pub(crate) fn about_monitor(phrase: Phrase, run: &RunHandle, mon: MonId, lang: Lang) -> String {
     phrase.with("mon", run.with_player(|player| Names { player, lang }.mon(mon))).text(lang)
 }
 
@@ -138,7 +138,7 @@ fn calls_to_show<'a>(root: &'a CodeFunction, name: Option<&str>) -> Vec<&'a Code
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct DecisionButtonsProps {
+pub(crate) struct DecisionButtonsProps {
     pub run: RunHandle,
     pub mon: MonId,
     /// The decision that is shown.
@@ -150,7 +150,7 @@ pub(super) struct DecisionButtonsProps {
 
 /// Renders "Previous decision" and "Next decision", and a status line that says where they led.
 #[component]
-pub(super) fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
+pub(crate) fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
     let &DecisionButtonsProps { ref run, mon, event, lang, ref on_step } = props;
     let history = use_run(run, |run| run.revision().history);
     // The position at which a button found no decision, and the message to show until the position changes.

@@ -10,11 +10,11 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::overlays;
-use crate::page::browser::{Icon, icon};
-use crate::page::dialogs::share;
-use crate::page::navigation::{self, SavedRun};
-use crate::page::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page, use_run};
-use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_shortcut};
+use crate::browser::{Icon, icon};
+use crate::dialogs::share;
+use crate::navigation::{self, SavedRun};
+use crate::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page, use_run};
+use crate::widgets::{MenuButton, icon_button, link, menu_item, with_shortcut};
 
 /// Renders a button that summarizes the run and opens its settings.
 fn settings_button(page: &PageHandle) -> Html {

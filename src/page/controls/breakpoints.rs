@@ -7,9 +7,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::page::browser::icon;
-use crate::page::state::{Change, PageHandle, RunHandle};
-use crate::page::widgets::icon_button;
+use crate::browser::icon;
+use crate::state::{Change, PageHandle, RunHandle};
+use crate::widgets::icon_button;
 
 /// The label and condition of each common breakpoint.
 const PRESETS: [(Phrase, &str); 3] = [

@@ -12,15 +12,15 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::menu_position::{highlight_message, link_element, position_menu};
-use crate::page::browser::host::focus;
-use crate::page::browser::keys::{block_shortcut, plain_key};
-use crate::page::browser::{SizeObserver, icon, use_element};
-use crate::page::experiments::what_if;
-use crate::page::panels::votes::vote_buttons;
-use crate::page::stage::ring::Ring;
-use crate::page::stage::svg::{glyph, line};
-use crate::page::state::{Change, Menu, PageHandle, use_page};
-use crate::page::widgets::{close_on_blur, keep_focus, sibling_buttons, use_popup_focus};
+use crate::browser::host::focus;
+use crate::browser::keys::{block_shortcut, plain_key};
+use crate::browser::{SizeObserver, icon, use_element};
+use crate::experiments::what_if;
+use crate::panels::votes::vote_buttons;
+use crate::stage::ring::Ring;
+use crate::stage::svg::{glyph, line};
+use crate::state::{Change, Menu, PageHandle, use_page};
+use crate::widgets::{close_on_blur, keep_focus, sibling_buttons, use_popup_focus};
 
 /// The width reserved for the message list at the right edge of the cluster view.
 pub(super) const MESSAGE_LIST_WIDTH_PX: f32 = 216.0;

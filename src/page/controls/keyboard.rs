@@ -9,13 +9,13 @@ use yew::prelude::*;
 
 use super::toolbar::{HEAL_KEY, MESSAGE_LIST_KEY, TOOLS, UNDO_KEY, offers_tool};
 use super::transport::{SPEEDS_MILLI, toggle_playback};
-use crate::page::browser::host::focus;
-use crate::page::browser::keys::shortcut_key;
-use crate::page::dialogs::help::{PASTE_KEY, PRESENTER_MODE_KEY};
-use crate::page::navigation::open_mode;
-use crate::page::stage::monitor_at;
-use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, View};
-use crate::page::{panels, story};
+use crate::browser::host::focus;
+use crate::browser::keys::shortcut_key;
+use crate::dialogs::help::{PASTE_KEY, PRESENTER_MODE_KEY};
+use crate::navigation::open_mode;
+use crate::stage::monitor_at;
+use crate::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, View};
+use crate::{panels, story};
 
 /// Runs the shortcut for a key press. `is_keyboard_focus` says whether the user moved the focus with the keyboard.
 pub(crate) fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) {

@@ -6,10 +6,10 @@ use monscope_view::stage::menu;
 use web_sys::{Element, HtmlElement};
 
 use super::context_menu::MESSAGE_LIST_WIDTH_PX;
-use crate::page::browser::{rendered_scale, set_position};
-use crate::page::stage::ring::Ring;
-use crate::page::state::Menu;
-use crate::page::widgets::position_beside;
+use crate::browser::{rendered_scale, set_position};
+use crate::stage::ring::Ring;
+use crate::state::Menu;
+use crate::widgets::position_beside;
 
 /// The distance between a menu and the edge of its monitor.
 const MONITOR_GAP_PX: f32 = 8.0;

@@ -1,12 +1,12 @@
 //! The toolbars, menus and keyboard shortcuts that control the cluster and playback.
 
-pub(super) mod bar;
-pub(super) mod breakpoints;
-pub(super) mod context_menu;
-pub(super) mod keyboard;
+pub(crate) mod bar;
+pub(crate) mod breakpoints;
+pub(crate) mod context_menu;
+pub(crate) mod keyboard;
 mod menu_position;
 mod overlays;
-pub(super) mod presenter;
-pub(super) mod timeline_options;
-pub(super) mod toolbar;
-pub(super) mod transport;
+pub(crate) mod presenter;
+pub(crate) mod timeline_options;
+pub(crate) mod toolbar;
+pub(crate) mod transport;

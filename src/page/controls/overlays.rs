@@ -5,8 +5,8 @@ use monscope_core::scenario::Overlay;
 use monscope_core::text::Phrase;
 use yew::prelude::*;
 
-use crate::page::browser::icon;
-use crate::page::state::PageHandle;
+use crate::browser::icon;
+use crate::state::PageHandle;
 
 /// Renders a checkbox for each overlay. Toggling one leaves the menu open, so that overlays can be compared.
 pub(super) fn menu_items(page: &PageHandle) -> Html {

@@ -7,8 +7,8 @@ use monscope_core::text::Phrase;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::browser::{listen, use_element};
-use crate::page::state::{Change, use_page};
+use crate::browser::{listen, use_element};
+use crate::state::{Change, use_page};
 
 const HIDE_DELAY_MS: u32 = 4_000;
 

@@ -5,8 +5,8 @@ use monscope_core::text::{Phrase, tenths};
 use yew::prelude::*;
 
 use super::breakpoints;
-use crate::page::browser::icon;
-use crate::page::state::{Axis, Change, PageHandle};
+use crate::browser::icon;
+use crate::state::{Axis, Change, PageHandle};
 
 pub(crate) fn view(page: &PageHandle) -> Html {
     let lang = page.lang;

@@ -8,11 +8,11 @@ use monscope_core::text::Phrase;
 use monscope_view::wording::action_text::{ActionForm, describe_action};
 use yew::prelude::*;
 
-use crate::page::browser::host::focus;
-use crate::page::browser::icon;
-use crate::page::stage::svg;
-use crate::page::state::{Change, Menu, PageHandle, Tool, use_page, use_run};
-use crate::page::widgets::{arrow_key_target, is_repeated_click, keep_focus, tooltip_text, with_shortcut};
+use crate::browser::host::focus;
+use crate::browser::icon;
+use crate::stage::svg;
+use crate::state::{Change, Menu, PageHandle, Tool, use_page, use_run};
+use crate::widgets::{arrow_key_target, is_repeated_click, keep_focus, tooltip_text, with_shortcut};
 
 /// The tools with their labels and shortcuts. The first [`COMMON_TOOL_COUNT`] are always visible. Select has no button.
 pub(crate) const TOOLS: [(Tool, Phrase, &str); 9] = [

@@ -9,10 +9,10 @@ use yew::prelude::*;
 
 use super::breakpoints::breakpoint_label;
 use super::timeline_options;
-use crate::page::browser::{Icon, icon, prefers_reduced_motion};
-use crate::page::stage::svg::provenance_mark;
-use crate::page::state::{Change, PageHandle, RunHandle, UpdateRate, use_page, use_run};
-use crate::page::widgets::{Slider, with_shortcut};
+use crate::browser::{Icon, icon, prefers_reduced_motion};
+use crate::stage::svg::provenance_mark;
+use crate::state::{Change, PageHandle, RunHandle, UpdateRate, use_page, use_run};
+use crate::widgets::{Slider, with_shortcut};
 
 /// The slider's speeds, in thousandths of real time, spaced roughly logarithmically.
 pub(crate) const SPEEDS_MILLI: [u32; 13] =

@@ -5,10 +5,10 @@ use monscope_core::text::{Lang, Phrase};
 use monscope_view::stage::symbols::LegendSection;
 use yew::prelude::*;
 
-use crate::page::browser::{icon, site};
-use crate::page::panels::PANELS;
-use crate::page::state::PageHandle;
-use crate::page::widgets::Modal;
+use crate::browser::{icon, site};
+use crate::panels::PANELS;
+use crate::state::PageHandle;
+use crate::widgets::Modal;
 
 pub(crate) const PRESENTER_MODE_KEY: &str = "V";
 pub(crate) const PASTE_KEY: &str = "O";

@@ -1,7 +1,7 @@
 //! Modal dialogs, exports and notifications.
 
-pub(super) mod export;
-pub(super) mod help;
-pub(super) mod notifications;
-pub(super) mod share;
+pub(crate) mod export;
+pub(crate) mod help;
+pub(crate) mod notifications;
+pub(crate) mod share;
 mod unstored;

@@ -7,11 +7,11 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::unstored::UnstoredNotice;
-use crate::page::browser::keys::plain_key;
-use crate::page::browser::{icon, listen, use_element};
-use crate::page::stage::svg::line;
-use crate::page::state::{Change, PageHandle};
-use crate::page::widgets::icon_button;
+use crate::browser::keys::plain_key;
+use crate::browser::{icon, listen, use_element};
+use crate::stage::svg::line;
+use crate::state::{Change, PageHandle};
+use crate::widgets::icon_button;
 
 pub(crate) fn view(page: &PageHandle) -> Html {
     let is_error = page.notice.as_ref().is_some_and(|notice| notice.is_error);

@@ -7,9 +7,9 @@ use monscope_view::storage::{Backend, Policy, Work};
 use web_sys::window;
 use yew::prelude::*;
 
-use crate::page::browser::icon;
-use crate::page::state::{PageHandle, use_page};
-use crate::page::widgets::icon_button;
+use crate::browser::icon;
+use crate::state::{PageHandle, use_page};
+use crate::widgets::icon_button;
 
 #[component]
 pub(super) fn UnstoredNotice() -> Html {

@@ -9,8 +9,8 @@ use monscope_view::editor::Draft;
 use monscope_view::editor::problems::EditorProblem;
 use yew::prelude::*;
 
-use crate::page::browser::now_ms;
-use crate::page::state::PageHandle;
+use crate::browser::now_ms;
+use crate::state::PageHandle;
 
 /// How long each render may spend simulating.
 const TIME_SLICE_MS: f64 = 15.0;

@@ -4,8 +4,8 @@ use monscope_core::scenario::format::usage::{action_usages, condition_usages};
 use monscope_core::text::{Lang, Phrase};
 use yew::prelude::*;
 
-use crate::page::browser::site;
-use crate::page::widgets::with_code;
+use crate::browser::site;
+use crate::widgets::with_code;
 
 const EXAMPLES: [(&str, Phrase); 11] = [
     ("monitors 3", Phrase::EditorHelpMonitors),

@@ -11,7 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::checks::CheckResults;
-use crate::page::browser::host::scroll_within;
+use crate::browser::host::scroll_within;
 
 /// Highlighting is turned off for text with more lines than this.
 const MAX_HIGHLIGHTED_LINES: usize = 500;

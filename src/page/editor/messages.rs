@@ -11,8 +11,8 @@ use yew::prelude::*;
 use super::checks::CheckResults;
 use super::field::EditorField;
 use super::layer::reveal_line;
-use crate::page::state::PageHandle;
-use crate::page::widgets::with_code;
+use crate::state::PageHandle;
+use crate::widgets::with_code;
 
 pub(super) fn view(
     page: &PageHandle,

@@ -17,9 +17,9 @@ use monscope_view::editor::assist::time_at_caret;
 use web_sys::{HtmlSelectElement, window};
 use yew::prelude::*;
 
-use crate::page::browser::{confirm, site};
-use crate::page::state::{Change, Dialog, PageHandle, UpdateRate, use_page, use_run, use_run_at};
-use crate::page::widgets::with_stage_in_view;
+use crate::browser::{confirm, site};
+use crate::state::{Change, Dialog, PageHandle, UpdateRate, use_page, use_run, use_run_at};
+use crate::widgets::with_stage_in_view;
 use field::EditorField;
 use text_box::TextBox;
 

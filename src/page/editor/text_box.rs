@@ -10,9 +10,9 @@ use yew::prelude::*;
 
 use super::field::EditorField;
 use super::layer::{CodeLine, LineProps, reveal_in_editor, reveal_line};
-use crate::page::browser::keys::plain_key;
-use crate::page::browser::{has_coarse_pointer, listen, use_element};
-use crate::page::state::PageHandle;
+use crate::browser::keys::plain_key;
+use crate::browser::{has_coarse_pointer, listen, use_element};
+use crate::state::PageHandle;
 
 const PLACEHOLDER: &str = "monitors 3\nat 10s kill a\nnote 10s \"…\"";
 

@@ -7,8 +7,8 @@ use monscope_core::text::{Lang, Phrase};
 use monscope_view::page_url::PageUrl;
 use web_sys::HtmlElement;
 
-use crate::page::browser::host::STANDALONE_ATTRIBUTE;
-use crate::page::browser::{address, scripts};
+use crate::browser::host::STANDALONE_ATTRIBUTE;
+use crate::browser::{address, scripts};
 
 /// An element's configuration, and the errors found in it.
 #[derive(Clone, Default)]

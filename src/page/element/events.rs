@@ -12,8 +12,8 @@ use monscope_core::text::Lang;
 use serde::Serialize;
 use web_sys::{CustomEvent, CustomEventInit, HtmlElement};
 
-use crate::page::browser::to_js;
-use crate::page::state::{RunHandle, Subscription, UpdateRate};
+use crate::browser::to_js;
+use crate::state::{RunHandle, Subscription, UpdateRate};
 
 /// The maximum number of simulation events reported per frame. Keeps the page responsive when a single API call
 /// simulates days of events.

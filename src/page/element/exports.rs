@@ -10,8 +10,8 @@ use web_sys::{HtmlElement, ShadowRoot};
 
 use super::attributes::resolve_language;
 use super::startup::Page;
-use crate::page::browser::{address, from_js, scripts, to_js};
-use crate::page::state::RunHandle;
+use crate::browser::{address, from_js, scripts, to_js};
+use crate::state::RunHandle;
 
 /// A page that is running in an element's shadow root, until it is unmounted.
 #[wasm_bindgen]

@@ -15,10 +15,10 @@ use super::events::ElementEvents;
 use super::exports::Run;
 use super::root::Root;
 use super::startup::cannot_render_error;
-use crate::page::browser::{scripts, to_js};
-use crate::page::figure::{Controller, Figure, ProseLinks};
-use crate::page::stage::ring::Ring;
-use crate::page::state::RunHandle;
+use crate::browser::{scripts, to_js};
+use crate::figure::{Controller, Figure, ProseLinks};
+use crate::stage::ring::Ring;
+use crate::state::RunHandle;
 
 /// A figure that is rendered in a `<mon-figure>` element, with the state that it needs until it is unmounted.
 pub struct MountedFigure {

@@ -5,7 +5,7 @@ use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, PointerEvent};
 
-use crate::page::browser::keys::plain_key;
+use crate::browser::keys::plain_key;
 
 /// The elements that use every key.
 const EDITORS: &str = "dialog, textarea, select, input:not([type=range], [type=checkbox], [type=radio])";

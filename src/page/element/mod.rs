@@ -1,9 +1,9 @@
 //! The Rust side of the custom elements: attributes, events, startup and the JavaScript API.
 
-pub(super) mod attributes;
-pub(super) mod events;
-pub(super) mod exports;
-pub(super) mod figure;
-pub(super) mod input;
+pub(crate) mod attributes;
+pub(crate) mod events;
+pub(crate) mod exports;
+pub(crate) mod figure;
+pub(crate) mod input;
 mod root;
-pub(super) mod startup;
+pub(crate) mod startup;

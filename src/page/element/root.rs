@@ -11,7 +11,7 @@ use yew::prelude::*;
 use yew::{AppHandle, Renderer};
 
 use super::input::contain_input;
-use crate::page::browser::host::UsageTracker;
+use crate::browser::host::UsageTracker;
 
 thread_local! {
     static POOL: RefCell<Vec<Root>> = const { RefCell::new(Vec::new()) };

@@ -21,14 +21,14 @@ use yew::html;
 use super::attributes::ElementConfig;
 use super::events::ElementEvents;
 use super::root::Root;
-use crate::page::app::{App, InitialState};
-use crate::page::browser::{StorageHandle, prefers_reduced_motion};
-use crate::page::dialogs::share;
-use crate::page::navigation::{EntryState, RunStore, SavedRun, example_change, open_url};
-use crate::page::stage::ring::Ring;
-use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, EditorHandle, FirstScreen, Notice, RunHandle, UiState, View, VisibleParts};
-use crate::page::troubleshoot::{opens_report, prepare_document};
+use crate::app::{App, InitialState};
+use crate::browser::{StorageHandle, prefers_reduced_motion};
+use crate::dialogs::share;
+use crate::navigation::{EntryState, RunStore, SavedRun, example_change, open_url};
+use crate::stage::ring::Ring;
+use crate::state::case::CaseChange;
+use crate::state::{Change, EditorHandle, FirstScreen, Notice, RunHandle, UiState, View, VisibleParts};
+use crate::troubleshoot::{opens_report, prepare_document};
 
 /// The application running in one `<mon-scope>` element.
 pub(crate) struct Page {

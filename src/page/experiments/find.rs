@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 use super::form::{JobLayout, choice_input, format_count, format_seconds, parse_end_time, parse_integer, text_field};
 use super::job::{JobHandle, JobResults};
-use crate::page::widgets::with_code;
 use crate::protocol::{FoundRun, Job, Response, SearchReport};
+use crate::widgets::with_code;
 
 type FindHandle = JobHandle<FindForm, FindResults>;
 

@@ -11,9 +11,9 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::job::{JobHandle, JobResults, JobStatus, StartedJob};
-use crate::page::browser::host::{scroll_into_view, set_scroll_top};
-use crate::page::browser::use_element;
-use crate::page::widgets::with_code;
+use crate::browser::host::{scroll_into_view, set_scroll_top};
+use crate::browser::use_element;
+use crate::widgets::with_code;
 
 /// The space that stays visible above the form's buttons when the results appear.
 const BUTTON_MARGIN_PX: i32 = 8;

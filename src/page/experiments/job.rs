@@ -11,10 +11,10 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{AbortController, Element};
 use yew::prelude::*;
 
-use crate::page::browser::host::focus;
-use crate::page::browser::scripts::run_job;
-use crate::page::state::{Change, PageHandle, use_page};
+use crate::browser::host::focus;
+use crate::browser::scripts::run_job;
 use crate::protocol::{Job, Response};
+use crate::state::{Change, PageHandle, use_page};
 
 /// The results that a job has produced so far.
 pub(super) trait JobResults: 'static {

@@ -6,7 +6,7 @@ mod form;
 mod job;
 mod subject;
 mod sweep;
-pub(super) mod what_if;
+pub(crate) mod what_if;
 
 use std::rc::Rc;
 

@@ -11,7 +11,7 @@ use monscope_view::wording::action_text::{ActionForm, describe_action};
 use yew::prelude::*;
 
 use super::form::choice_input;
-use crate::page::state::PageHandle;
+use crate::state::PageHandle;
 
 /// The scenario that an experiment examines, and the faults that the form offers to add to it.
 #[derive(Clone, PartialEq)]

@@ -15,11 +15,11 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::is_beside_cluster;
-use crate::page::browser::host::{focus, scroll_into_view};
-use crate::page::browser::{icon, now_ms, use_element};
-use crate::page::panels::inspected_run_selector;
-use crate::page::stage::svg;
-use crate::page::state::{Change, Experiment, PageHandle, RunHandle, use_page, use_run};
+use crate::browser::host::{focus, scroll_into_view};
+use crate::browser::{icon, now_ms, use_element};
+use crate::panels::inspected_run_selector;
+use crate::stage::svg;
+use crate::state::{Change, Experiment, PageHandle, RunHandle, use_page, use_run};
 
 pub(super) fn view(page: &PageHandle, opened_case: OpenedCaseHandle) -> Html {
     if page.run.story().has_unanswered_questions() {

@@ -7,9 +7,9 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::{Controller, ControllerProps, use_controller};
-use crate::page::browser::use_element;
-use crate::page::stage::svg::line;
-use crate::page::widgets::{translatable, with_code};
+use crate::browser::use_element;
+use crate::stage::svg::line;
+use crate::widgets::{translatable, with_code};
 
 fn caption_line(controller: &Controller) -> Line {
     let clip = controller.clip();

@@ -9,9 +9,9 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Controller, callback, use_controller};
-use crate::page::browser::keys::plain_key;
-use crate::page::stage::monitor_at;
-use crate::page::stage::ring::Ring;
+use crate::browser::keys::plain_key;
+use crate::stage::monitor_at;
+use crate::stage::ring::Ring;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ClickHintProps {

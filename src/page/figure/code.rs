@@ -14,10 +14,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Controller, use_controller};
-use crate::page::browser::host::set_scroll_top;
-use crate::page::browser::{rendered_scale, use_element};
-use crate::page::code::{DecisionButtons, DecisionView, Listing, about_monitor};
-use crate::page::state::{RunHandle, UpdateRate, use_run_at};
+use crate::browser::host::set_scroll_top;
+use crate::browser::{rendered_scale, use_element};
+use crate::code::{DecisionButtons, DecisionView, Listing, about_monitor};
+use crate::state::{RunHandle, UpdateRate, use_run_at};
 
 /// What the code view follows.
 #[derive(Clone, Copy, PartialEq)]

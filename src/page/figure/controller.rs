@@ -20,8 +20,8 @@ use monscope_view::figure::spec::FigureSpec;
 use monscope_view::figure::subject::Subject;
 use yew::Callback;
 
-use crate::page::browser::prefers_reduced_motion;
-use crate::page::state::{Followed, RunHandle, Subscription, UpdateRate};
+use crate::browser::prefers_reduced_motion;
+use crate::state::{Followed, RunHandle, Subscription, UpdateRate};
 
 /// How long a looping figure shows its last frame.
 const LOOP_PAUSE_MS: u32 = 2_000;

@@ -14,7 +14,7 @@ use monscope_view::wording::state_name;
 use web_sys::HtmlElement;
 
 use super::Controller;
-use crate::page::state::{Subscription, UpdateRate};
+use crate::state::{Subscription, UpdateRate};
 
 /// The attribute that repeats a badge's `title` if a figure has set it, to distinguish it from the author's.
 const DEFAULT_TITLE_ATTRIBUTE: &str = "data-default-title";

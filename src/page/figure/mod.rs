@@ -27,14 +27,14 @@ use super::widgets::{icon_button, page_link};
 use caption::Caption;
 use clicks::ClickHint;
 use code::Code;
-pub(super) use controller::Controller;
-pub(super) use links::ProseLinks;
+pub(crate) use controller::Controller;
+pub(crate) use links::ProseLinks;
 use print::{Part, Printed};
 use scrubber::Scrubber;
 use view::View;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct FigureProps {
+pub(crate) struct FigureProps {
     pub controller: Rc<Controller>,
     pub links: Rc<ProseLinks>,
     /// The cluster view, or `None` if the figure shows the sequence diagram.
@@ -49,7 +49,7 @@ struct ControllerProps {
 }
 
 #[component]
-pub(super) fn Figure(FigureProps { controller, links, ring, page_url }: &FigureProps) -> Html {
+pub(crate) fn Figure(FigureProps { controller, links, ring, page_url }: &FigureProps) -> Html {
     let root = use_node_ref();
     let rerender = use_force_update();
     use_visibility(&root, controller, &rerender);

@@ -17,9 +17,9 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::Controller;
-use crate::page::browser::print::{fill_while_printing, scalable_svg};
-use crate::page::browser::use_element;
-use crate::page::stage::canvas::{measure_text_scale, read_palette};
+use crate::browser::print::{fill_while_printing, scalable_svg};
+use crate::browser::use_element;
+use crate::stage::canvas::{measure_text_scale, read_palette};
 
 /// Each column width as (CSS class, image width), in pixels. Scripts cannot measure the paper, so both images are
 /// rendered, and the style sheet shows one.

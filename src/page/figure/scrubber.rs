@@ -12,10 +12,10 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::{Controller, ControllerProps, callback, use_controller};
-use crate::page::browser::keys::plain_key;
-use crate::page::browser::use_element;
-use crate::page::state::{RunHandle, UpdateRate};
-use crate::page::widgets::Slider;
+use crate::browser::keys::plain_key;
+use crate::browser::use_element;
+use crate::state::{RunHandle, UpdateRate};
+use crate::widgets::Slider;
 
 /// The number of positions on the slider.
 const SLIDER_STEPS: u32 = 1_000;

@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use super::code::Focus;
 use super::{Controller, use_controller};
-use crate::page::sequence::SequenceDiagram;
-use crate::page::stage::ring::{Highlights, Ring};
+use crate::sequence::SequenceDiagram;
+use crate::stage::ring::{Highlights, Ring};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ViewProps {

@@ -12,9 +12,9 @@ use super::current_mode;
 use super::last_run::LastRunClaim;
 use super::run_store::RunStore;
 use super::saved_run::SavedRun;
-use crate::page::browser::{address, site};
-use crate::page::state::{PageHandle, View};
-use crate::page::troubleshoot::is_real_cluster;
+use crate::browser::{address, site};
+use crate::state::{PageHandle, View};
+use crate::troubleshoot::is_real_cluster;
 
 /// How the run of a new history entry came about.
 #[derive(Clone, Copy, PartialEq, Eq)]

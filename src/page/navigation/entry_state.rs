@@ -4,9 +4,9 @@ use monscope_core::lesson::Lesson;
 use wasm_bindgen::JsValue;
 use web_sys::{History, window};
 
-use crate::page::browser::StorageHandle;
-use crate::page::browser::site::is_top_level;
-use crate::page::state::RunHandle;
+use crate::browser::StorageHandle;
+use crate::browser::site::is_top_level;
+use crate::state::RunHandle;
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct EntryState {

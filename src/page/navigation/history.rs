@@ -19,8 +19,8 @@ use super::autosave::{Autosave, RunSource, without_overlays};
 use super::entry_state::{EntryState, top_level_history};
 use super::run_store::RunStore;
 use super::{current_mode, requests_editor, restore_saved_run, shown_example, with_mode, with_step};
-use crate::page::browser::address;
-use crate::page::state::{EDITOR_TAB, FirstScreen, PageHandle, View, sandbox_scenario};
+use crate::browser::address;
+use crate::state::{EDITOR_TAB, FirstScreen, PageHandle, View, sandbox_scenario};
 
 thread_local! {
     /// The history entry that the standalone page is showing.

@@ -20,13 +20,13 @@ use monscope_view::page_url::{Mode, PageUrl, Symptom};
 use super::browser::{address, prefers_reduced_motion, site};
 use super::state::{Change, FirstScreen, PageHandle, SANDBOX_START, View, sandbox_scenario};
 use super::{story, troubleshoot};
-pub(super) use entry_state::EntryState;
-pub(super) use history::use_history;
-pub(super) use open::{example_change, go_home, open_url};
-pub(super) use run_store::RunStore;
-pub(super) use saved_run::SavedRun;
+pub(crate) use entry_state::EntryState;
+pub(crate) use history::use_history;
+pub(crate) use open::{example_change, go_home, open_url};
+pub(crate) use run_store::RunStore;
+pub(crate) use saved_run::SavedRun;
 
-pub(super) fn current_mode(page: &PageHandle) -> Mode {
+pub(crate) fn current_mode(page: &PageHandle) -> Mode {
     match page.view {
         View::Lessons => Mode::Learn,
         View::Troubleshoot => Mode::Troubleshoot,
@@ -36,7 +36,7 @@ pub(super) fn current_mode(page: &PageHandle) -> Mode {
     }
 }
 
-pub(super) fn open_mode(page: &PageHandle, mode: Mode) {
+pub(crate) fn open_mode(page: &PageHandle, mode: Mode) {
     page.dispatch(Change::View(View::for_mode(Some(mode))));
     if mode == Mode::Sandbox {
         open_sandbox(page);
@@ -46,7 +46,7 @@ pub(super) fn open_mode(page: &PageHandle, mode: Mode) {
 }
 
 /// Adds the current mode, and the example that Troubleshoot is showing.
-pub(super) fn with_mode(url: PageUrl, page: &PageHandle) -> PageUrl {
+pub(crate) fn with_mode(url: PageUrl, page: &PageHandle) -> PageUrl {
     PageUrl { mode: Some(current_mode(page)), example: shown_example(page), ..url }
 }
 
@@ -77,7 +77,7 @@ fn open_sandbox(page: &PageHandle) {
 }
 
 /// Opens the run from a previous visit. Undo brings back the current one.
-pub(super) fn open_last_run(page: &PageHandle, saved_run: &SavedRun) {
+pub(crate) fn open_last_run(page: &PageHandle, saved_run: &SavedRun) {
     page.run.remember();
     restore_saved_run(page, saved_run, &saved_run.lesson_bookmark);
 }
@@ -144,7 +144,7 @@ fn with_step(mut url: PageUrl, page: &PageHandle) -> PageUrl {
 }
 
 /// Reloads the page in another language. `link` opens the current moment.
-pub(super) async fn switch_language(page: PageHandle, lang_tag: &str, link: PageUrl) {
+pub(crate) async fn switch_language(page: PageHandle, lang_tag: &str, link: PageUrl) {
     let has_actions = page.run.with_player(Player::user_action_count) > 0;
     // The URL identifies the lesson in the learner's progress.
     let keeps_src = page.run.story().has_questions() && !has_actions;

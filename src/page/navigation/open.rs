@@ -7,10 +7,10 @@ use monscope_view::page_url::{PageUrl, StoryStart};
 use wasm_bindgen_futures::spawn_local;
 
 use super::open_mode;
-use crate::page::browser::{prefers_reduced_motion, site};
-use crate::page::state::case::{CaseChange, CaseState, Submission, SubmissionCause};
-use crate::page::state::{Change, PageHandle, RunHandle, SANDBOX_START, View};
-use crate::page::{story, troubleshoot};
+use crate::browser::{prefers_reduced_motion, site};
+use crate::state::case::{CaseChange, CaseState, Submission, SubmissionCause};
+use crate::state::{Change, PageHandle, RunHandle, SANDBOX_START, View};
+use crate::{story, troubleshoot};
 
 /// Moves `run`, which has just loaded the scenario of `url`, to where the URL opens it. Returns whether it should play.
 ///

@@ -4,7 +4,7 @@ use monscope_core::text::stable_hash;
 use monscope_view::storage::{Area, LAST_RUN_KEY, Policy};
 
 use super::saved_run::SavedRun;
-use crate::page::browser::{StorageHandle, site};
+use crate::browser::{StorageHandle, site};
 
 /// The start of the session storage key of a history entry, which its index follows.
 const ENTRY_KEY_PREFIX: &str = "monscope-entry";

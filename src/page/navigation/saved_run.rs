@@ -13,9 +13,9 @@ use web_sys::window;
 
 use super::EntryState;
 use super::run_store::RunStore;
-use crate::page::browser::{StorageHandle, address};
-use crate::page::state::case::CaseChange;
-use crate::page::state::{RunHandle, Theme, View};
+use crate::browser::{StorageHandle, address};
+use crate::state::case::CaseChange;
+use crate::state::{RunHandle, Theme, View};
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct SavedRun {

@@ -6,8 +6,8 @@ use monscope_view::panels::inspect::Inspect;
 use monscope_view::panels::inspect::ceph_output::{Command, OutputLine, print};
 use yew::prelude::*;
 
-use crate::page::state::PageHandle;
-use crate::page::widgets::{CopyButton, select};
+use crate::state::PageHandle;
+use crate::widgets::{CopyButton, select};
 
 pub(super) fn ceph_output(
     page: &PageHandle,

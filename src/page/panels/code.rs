@@ -9,9 +9,9 @@ use yew::prelude::*;
 use super::PanelEntry;
 use super::event_details::breakpoint_button;
 use super::inspect::inspected_monitor;
-use crate::page::code::{DecisionButtons, DecisionView};
-use crate::page::state::{CODE_TAB, Change, Dialog, Followed, PageHandle, RunHandle, UpdateRate, use_page, use_run_at};
-use crate::page::widgets::select;
+use crate::code::{DecisionButtons, DecisionView};
+use crate::state::{CODE_TAB, Change, Dialog, Followed, PageHandle, RunHandle, UpdateRate, use_page, use_run_at};
+use crate::widgets::select;
 
 pub(super) const PANEL: PanelEntry =
     PanelEntry { id: CODE_TAB, title: Phrase::CodeTitle, shortcut_key: "2", view: |_| html! { <CodeView /> } };

@@ -5,10 +5,10 @@ use monscope_core::text::{Phrase, tenths};
 use monscope_view::panels::why::{Cause, effects, explain};
 use yew::prelude::*;
 
-use crate::page::browser::icon;
-use crate::page::stage::prose::with_terms;
-use crate::page::stage::svg;
-use crate::page::state::{Change, Jump, PageHandle, use_page, use_run};
+use crate::browser::icon;
+use crate::stage::prose::with_terms;
+use crate::stage::svg;
+use crate::state::{Change, Jump, PageHandle, use_page, use_run};
 
 /// Maximum number of rows in a collapsed list of causes.
 const MAX_COLLAPSED_CAUSES: usize = 8;

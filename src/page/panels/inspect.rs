@@ -12,10 +12,10 @@ use super::PanelEntry;
 use super::ceph_output::ceph_output;
 use super::event_details::explained_event;
 use super::scores::heat_map;
-use crate::page::stage::prose::with_terms;
-use crate::page::stage::svg;
-use crate::page::state::{Change, PageHandle, use_page, use_run};
-use crate::page::widgets::{select, toggle_group};
+use crate::stage::prose::with_terms;
+use crate::stage::svg;
+use crate::state::{Change, PageHandle, use_page, use_run};
+use crate::widgets::{select, toggle_group};
 
 pub(super) const PANEL: PanelEntry =
     PanelEntry { id: "inspect", title: Phrase::InspectTitle, shortcut_key: "5", view: |_| html! { <InspectView /> } };

@@ -12,12 +12,12 @@ use yew::prelude::*;
 
 use super::PanelEntry;
 use super::event_details::{breakpoint_button, select_event};
-use crate::page::browser::host::set_scroll_top;
-use crate::page::browser::keys::plain_key;
-use crate::page::browser::{SizeObserver, has_coarse_pointer, use_element};
-use crate::page::stage::svg;
-use crate::page::state::{PageHandle, RunHandle, use_page, use_run};
-use crate::page::widgets::{select, toggle_group};
+use crate::browser::host::set_scroll_top;
+use crate::browser::keys::plain_key;
+use crate::browser::{SizeObserver, has_coarse_pointer, use_element};
+use crate::stage::svg;
+use crate::state::{PageHandle, RunHandle, use_page, use_run};
+use crate::widgets::{select, toggle_group};
 
 pub(super) const PANEL: PanelEntry =
     PanelEntry { id: "log", title: Phrase::LogTitle, shortcut_key: "6", view: |_| html! { <LogView /> } };

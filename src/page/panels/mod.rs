@@ -8,13 +8,13 @@ mod editor;
 mod event_details;
 mod inspect;
 mod log;
-pub(super) mod recorded_log;
-pub(super) mod reference;
+pub(crate) mod recorded_log;
+pub(crate) mod reference;
 mod scores;
 mod sequence;
-pub(super) mod settings;
-pub(super) mod votes;
-pub(super) mod why;
+pub(crate) mod settings;
+pub(crate) mod votes;
+pub(crate) mod why;
 
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::Phrase;
@@ -24,7 +24,7 @@ use super::browser::icon;
 use super::state::{Change, PageHandle, use_page, use_run};
 use super::widgets::{icon_button, on_tab_list_key};
 
-pub(super) struct PanelEntry {
+pub(crate) struct PanelEntry {
     /// Identifies the panel in the DOM and, where supported, in the `panel` and `show` URL parameters.
     pub id: &'static str,
     pub title: Phrase,
@@ -32,11 +32,11 @@ pub(super) struct PanelEntry {
     pub view: fn(&PageHandle) -> Html,
 }
 
-pub(super) const PANELS: [&PanelEntry; 6] =
+pub(crate) const PANELS: [&PanelEntry; 6] =
     [&why::PANEL, &code::PANEL, &sequence::PANEL, &editor::PANEL, &inspect::PANEL, &log::PANEL];
 
 /// Returns the panels that the page currently offers.
-pub(super) fn available_panels(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
+pub(crate) fn available_panels(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
     PANELS.into_iter().filter(|panel| is_available(page, panel))
 }
 
@@ -52,13 +52,13 @@ fn is_available(page: &PageHandle, panel: &PanelEntry) -> bool {
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct PanelsProps {
+pub(crate) struct PanelsProps {
     /// Whether a story is shown, which collapses the panel until the user opens a tab.
     pub in_story: bool,
 }
 
 #[component]
-pub(super) fn Panels(&PanelsProps { in_story }: &PanelsProps) -> Html {
+pub(crate) fn Panels(&PanelsProps { in_story }: &PanelsProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
 
@@ -112,20 +112,20 @@ pub(super) fn Panels(&PanelsProps { in_story }: &PanelsProps) -> Html {
 }
 
 /// Whether the panel beside a story is open. Otherwise only its tabs are shown.
-pub(super) fn is_expanded(page: &PageHandle) -> bool {
+pub(crate) fn is_expanded(page: &PageHandle) -> bool {
     available_panels(page).any(|panel| panel.id == page.tab)
         || page.selected_event.is_some()
         || !page.parts.has(Panel::Why)
 }
 
 /// Whether the open panel needs most of a phone's screen.
-pub(super) fn shows_tall_panel(page: &PageHandle) -> bool {
+pub(crate) fn shows_tall_panel(page: &PageHandle) -> bool {
     [sequence::PANEL.id, code::PANEL.id].contains(&page.tab)
 }
 
 /// Renders a selector for which of two compared runs the panel describes. Beside a story or a recording, renders only
 /// the run's name.
-pub(super) fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html {
+pub(crate) fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html {
     let Some(second_page) = page.for_second_run() else {
         return Html::default();
     };

@@ -6,9 +6,9 @@ use monscope_view::source::{EventRow, QuotedLine};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::page::browser::host::{focus, scroll_within};
-use crate::page::stage::svg::provenance_mark;
-use crate::page::state::{Change, PageHandle, UpdateRate, use_page, use_run_at};
+use crate::browser::host::{focus, scroll_within};
+use crate::stage::svg::provenance_mark;
+use crate::state::{Change, PageHandle, UpdateRate, use_page, use_run_at};
 
 /// The number of events listed around the playhead.
 const MAX_ROWS: usize = 160;

@@ -10,9 +10,9 @@ use monscope_view::panels::why::ids_of;
 use monscope_view::wording::branch_texts;
 use yew::prelude::*;
 
-use crate::page::code::Listing;
-use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{Modal, load_chapter, render_blocks, use_loaded, with_code};
+use crate::code::Listing;
+use crate::state::{Change, PageHandle, use_page};
+use crate::widgets::{Modal, load_chapter, render_blocks, use_loaded, with_code};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ReferenceProps {

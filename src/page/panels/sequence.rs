@@ -4,7 +4,7 @@ use monscope_core::text::Phrase;
 use yew::prelude::*;
 
 use super::PanelEntry;
-use crate::page::sequence::SequenceDiagram;
+use crate::sequence::SequenceDiagram;
 
 pub(super) const PANEL: PanelEntry = PanelEntry {
     id: "sequence",

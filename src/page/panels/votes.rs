@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::event_details::jump_to_event;
 use super::why;
-use crate::page::state::{CODE_TAB, Change, PageHandle};
+use crate::state::{CODE_TAB, Change, PageHandle};
 
 /// Renders a button for each row, which leads to the row's event. In a menu, the button also opens a panel that
 /// explains the event.

@@ -11,11 +11,11 @@ use yew::prelude::*;
 use super::PanelEntry;
 use super::event_details::{EventDetails, select_event};
 use super::votes::vote_buttons;
-use crate::page::browser::host::set_scroll_top;
-use crate::page::browser::{SizeObserver, use_element};
-use crate::page::stage::{prose, svg};
-use crate::page::state::{Change, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
-use crate::page::widgets::{step_buttons, translatable, with_stage_in_view};
+use crate::browser::host::set_scroll_top;
+use crate::browser::{SizeObserver, use_element};
+use crate::stage::{prose, svg};
+use crate::state::{Change, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
+use crate::widgets::{step_buttons, translatable, with_stage_in_view};
 
 pub(crate) const PANEL: PanelEntry =
     PanelEntry { id: "why", title: Phrase::WhyTitle, shortcut_key: "1", view: |_| html! { <WhyView /> } };

@@ -6,9 +6,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::page::browser::host::set_scroll_left;
-use crate::page::browser::{SizeObserver, use_element};
-use crate::page::state::{EDITOR_TAB, UpdateRate, use_page, use_run_at};
+use crate::browser::host::set_scroll_left;
+use crate::browser::{SizeObserver, use_element};
+use crate::state::{EDITOR_TAB, UpdateRate, use_page, use_run_at};
 
 #[component]
 pub(crate) fn EpisodeRow() -> Html {

@@ -17,21 +17,21 @@ use super::browser::{icon, use_element};
 use super::stage::svg;
 use super::state::{RunHandle, UpdateRate, use_run_at};
 use super::widgets::translatable;
-pub(super) use episode_row::EpisodeRow;
+pub(crate) use episode_row::EpisodeRow;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct PhaseProps {
+pub(crate) struct PhaseProps {
     pub run: RunHandle,
     pub lang: Lang,
 }
 
-pub(super) fn current_caption(run: &RunHandle, lang: Lang) -> Line {
+pub(crate) fn current_caption(run: &RunHandle, lang: Lang) -> Line {
     let caption = if run.is_stepping() { captions::caption_beside_why } else { captions::playback_caption };
     run.phases(|phases, player| caption(phases, player, lang))
 }
 
 #[component]
-pub(super) fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
+pub(crate) fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let lang = *lang;
     let line = use_run_at(UpdateRate::ClusterRedraw, run, move |run| current_caption(run, lang));
     html! {
@@ -42,7 +42,7 @@ pub(super) fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
 }
 
 #[component]
-pub(super) fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
+pub(crate) fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let bar =
         use_run_at(UpdateRate::ClusterRedraw, run, |run| run.phases(|phases, player| PhaseBar::new(player, phases)));
     let root = use_node_ref();

@@ -21,7 +21,7 @@ use super::stage::canvas::{measure_text_scale, read_palette};
 use super::state::{RunHandle, use_run};
 
 /// Returns the diagram of the election in progress, or else of the latest election.
-pub(super) fn current_sequence(run: &RunHandle) -> Sequence {
+pub(crate) fn current_sequence(run: &RunHandle) -> Sequence {
     run.phases(|phases, player| Sequence::new(player, phases, &SequenceRounds::current(phases, player)))
 }
 
@@ -56,7 +56,7 @@ fn render_svg(shapes: &[Shape], view_box: &str) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct SequenceProps {
+pub(crate) struct SequenceProps {
     pub run: RunHandle,
     pub lang: Lang,
     #[prop_or_default]
@@ -71,7 +71,7 @@ pub(super) struct SequenceProps {
 }
 
 #[component]
-pub(super) fn SequenceDiagram(props: &SequenceProps) -> Html {
+pub(crate) fn SequenceDiagram(props: &SequenceProps) -> Html {
     let run = &props.run;
     let lang = props.lang;
     let node = use_node_ref();

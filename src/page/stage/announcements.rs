@@ -7,8 +7,8 @@ use monscope_view::stage::announcements::Announcer;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::browser::now_ms;
-use crate::page::state::{PageHandle, RunHandle, UiHandle, use_page, use_run};
+use crate::browser::now_ms;
+use crate::state::{PageHandle, RunHandle, UiHandle, use_page, use_run};
 
 /// The minimum time between announcements during playback. Changes that are outdated by then are skipped.
 const MIN_ANNOUNCEMENT_INTERVAL_MS: f64 = 1_500.0;

@@ -7,7 +7,7 @@ use monscope_view::draw::{HUES, Palette, Point, Shape};
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement, window};
 
-use crate::page::browser::scripts;
+use crate::browser::scripts;
 
 #[wasm_bindgen]
 extern "C" {

@@ -10,10 +10,10 @@ use yew::prelude::*;
 use super::ring::Ring;
 use super::svg::line;
 use super::verdict;
-use crate::page::browser::host::shadow_root;
-use crate::page::browser::use_element;
-use crate::page::state::PageHandle;
-use crate::page::widgets::with_code;
+use crate::browser::host::shadow_root;
+use crate::browser::use_element;
+use crate::state::PageHandle;
+use crate::widgets::with_code;
 
 /// Returns the cluster view of the second run, which exists only while a comparison is shown.
 #[hook]

@@ -1,15 +1,15 @@
 //! The cluster view: the ring of monitors, links and messages, with its tooltips and input handling.
 
-pub(super) mod announcements;
-pub(super) mod canvas;
-pub(super) mod comparison;
+pub(crate) mod announcements;
+pub(crate) mod canvas;
+pub(crate) mod comparison;
 mod partition;
-pub(super) mod pointer;
-pub(super) mod prose;
-pub(super) mod ring;
-pub(super) mod shape_group;
-pub(super) mod svg;
-pub(super) mod verdict;
+pub(crate) mod pointer;
+pub(crate) mod prose;
+pub(crate) mod ring;
+pub(crate) mod shape_group;
+pub(crate) mod svg;
+pub(crate) mod verdict;
 
 use monscope_core::mon::MonId;
 use monscope_core::text::Lang;
@@ -38,14 +38,14 @@ const HOVER_RADIUS_PX: f32 = 12.0;
 const TOOLTIP_GAP_PX: f32 = HOVER_RADIUS_PX + 4.0;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct StageProps {
+pub(crate) struct StageProps {
     pub ring: Ring,
     pub on_monitor_click: Callback<MonId>,
     pub on_link_click: Callback<(MonId, MonId, f32, f32)>,
 }
 
 #[component]
-pub(super) fn Stage(props: &StageProps) -> Html {
+pub(crate) fn Stage(props: &StageProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let PageHandle { run, ui } = page;
@@ -215,7 +215,7 @@ fn stage_position(event: &MouseEvent) -> Option<(f32, f32)> {
     Some(local_position(&stage, event))
 }
 
-pub(super) fn monitor_at(target: &Element) -> Option<MonId> {
+pub(crate) fn monitor_at(target: &Element) -> Option<MonId> {
     let monitor = target.closest("[data-mon]").ok()??;
     monitor.get_attribute("data-mon")?.parse().ok().map(MonId)
 }

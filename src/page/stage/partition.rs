@@ -8,9 +8,9 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::ring::Ring;
-use crate::page::browser::host::focus;
-use crate::page::browser::set_position;
-use crate::page::state::{PageHandle, use_page};
+use crate::browser::host::focus;
+use crate::browser::set_position;
+use crate::state::{PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PartitionButtonsProps {

@@ -11,8 +11,8 @@ use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
 use super::ring::Ring;
-use crate::page::browser::local_position;
-use crate::page::state::{Change, Menu, PageHandle, PauseGuard, RunHandle, Tool, UiHandle};
+use crate::browser::local_position;
+use crate::state::{Change, Menu, PageHandle, PauseGuard, RunHandle, Tool, UiHandle};
 
 /// The hit radius of a moving message.
 const MOUSE_HIT_RADIUS_PX: f32 = 16.0;

@@ -12,10 +12,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::svg::state_class;
-use crate::page::browser::host::scroll_into_view;
-use crate::page::browser::use_element;
-use crate::page::state::{PageHandle, RunHandle, use_page};
-use crate::page::widgets::translatable;
+use crate::browser::host::scroll_into_view;
+use crate::browser::use_element;
+use crate::state::{PageHandle, RunHandle, use_page};
+use crate::widgets::translatable;
 
 /// Returns the monitor to highlight for the story's current step.
 pub(crate) fn step_monitor(run: &RunHandle) -> Option<MonId> {

@@ -10,8 +10,8 @@ use monscope_view::wording::note;
 use yew::prelude::*;
 
 use super::svg::line;
-use crate::page::state::{PageHandle, RunHandle, UpdateRate, View, use_page, use_run, use_run_at};
-use crate::page::widgets::{translatable, with_code};
+use crate::state::{PageHandle, RunHandle, UpdateRate, View, use_page, use_run, use_run_at};
+use crate::widgets::{translatable, with_code};
 
 /// Renders the headline, followed by the story's current note if `has_notes` is set.
 pub(crate) fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {

@@ -11,7 +11,7 @@ use monscope_view::wording::caption::title;
 
 use super::PageHandle;
 use super::ui_state::{Change, FirstScreen, Menu, Tool, View};
-use crate::page::browser::prefers_reduced_motion;
+use crate::browser::prefers_reduced_motion;
 
 impl PageHandle {
     /// Adds a breakpoint, or shows why it is refused. Returns whether it was added.

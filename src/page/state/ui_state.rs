@@ -14,7 +14,7 @@ use super::case::{CaseChange, CaseState};
 use super::editor::{EDITOR_TAB, EditorHandle};
 use super::experiments::Experiment;
 use super::followed::Followed;
-use crate::page::browser::StorageHandle;
+use crate::browser::StorageHandle;
 
 /// The content of the text column beside the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -5,8 +5,8 @@ use std::cell::Cell;
 use monscope_core::lesson::Command;
 use web_sys::MouseEvent;
 
-use crate::page::browser::now_ms;
-use crate::page::widgets::is_repeated_click;
+use crate::browser::now_ms;
+use crate::widgets::is_repeated_click;
 
 /// Reading a question takes longer than this.
 const MAX_INTERVAL_MS: f64 = 1_000.0;

@@ -9,11 +9,11 @@ use monscope_view::stage::narration::task_summary;
 use yew::prelude::*;
 
 use super::{StoryPosition, command_callback, final_score, is_built_in_lesson, is_welcome_step};
-use crate::page::browser::host::scroll_into_view;
-use crate::page::phases::{PhaseSentence, current_caption};
-use crate::page::stage::prose;
-use crate::page::state::PageHandle;
-use crate::page::widgets::{code_spans, translatable, with_code};
+use crate::browser::host::scroll_into_view;
+use crate::phases::{PhaseSentence, current_caption};
+use crate::stage::prose;
+use crate::state::PageHandle;
+use crate::widgets::{code_spans, translatable, with_code};
 
 /// Maximum length of a short answer. If all of a question's answers are short, they are arranged in a grid.
 const MAX_SHORT_ANSWER_BYTES: usize = 16;

@@ -10,9 +10,9 @@ use web_sys::{Url, window};
 use yew::prelude::*;
 
 use super::StoryPosition;
-use crate::page::browser::{FetchError, fetch_latest, fetch_text, scripts, site};
-use crate::page::state::{Change, PageHandle};
-use crate::page::widgets::use_loaded;
+use crate::browser::{FetchError, fetch_latest, fetch_text, scripts, site};
+use crate::state::{Change, PageHandle};
+use crate::widgets::use_loaded;
 
 /// The position of the open lesson in its course.
 #[derive(Clone, PartialEq)]

@@ -8,9 +8,9 @@ use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::prelude::*;
 
 use super::{StoryPosition, content};
-use crate::page::browser::host::{focus, scroll_into_view, set_scroll_top, shadow_root};
-use crate::page::browser::{SizeObserver, prefers_reduced_motion, to_js, use_element};
-use crate::page::state::{PageHandle, RunHandle, use_run};
+use crate::browser::host::{focus, scroll_into_view, set_scroll_top, shadow_root};
+use crate::browser::{SizeObserver, prefers_reduced_motion, to_js, use_element};
+use crate::state::{PageHandle, RunHandle, use_run};
 
 /// Maximum time to play toward the next step before skipping to it, because the wait could take minutes.
 const MAX_STEP_PLAYBACK_MS: u32 = 12_000;

@@ -8,8 +8,8 @@ use yew::prelude::*;
 use super::course::{self, CoursePosition};
 use super::recorder::ProgressRecorder;
 use super::{StoryPosition, command_callback, content, hides_controls, is_welcome_step, list, on_show_list};
-use crate::page::state::{Change, PageHandle, SANDBOX_START, sandbox_scenario};
-use crate::page::widgets::step_buttons;
+use crate::state::{Change, PageHandle, SANDBOX_START, sandbox_scenario};
+use crate::widgets::step_buttons;
 
 pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePosition>) -> Html {
     let lang = page.lang;

@@ -19,16 +19,16 @@ use monscope_view::wording::caption::title;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::panels;
-use crate::page::state::{Change, FirstScreen, PageHandle, Tool, View, use_page, use_run};
-use crate::page::widgets::Slider;
+use crate::panels;
+use crate::state::{Change, FirstScreen, PageHandle, Tool, View, use_page, use_run};
+use crate::widgets::Slider;
 use course::{CoursePosition, use_placement};
-pub(super) use course::{
+pub(crate) use course::{
     current_lesson, fetch_listed_paths, fetch_topics, is_built_in_lesson, open_lesson, translated_src,
 };
-pub(super) use list::Course;
-pub(super) use practice::PracticeView;
-pub(super) use presenter::PresenterText;
+pub(crate) use list::Course;
+pub(crate) use practice::PracticeView;
+pub(crate) use presenter::PresenterText;
 
 /// Where the reader is in the story.
 #[derive(Clone, PartialEq)]
@@ -86,7 +86,7 @@ impl StoryPosition {
 }
 
 /// Whether the page shows only a lesson's text, the cluster and the timeline. False if `show` lists the parts.
-pub(super) fn hides_controls(page: &PageHandle) -> bool {
+pub(crate) fn hides_controls(page: &PageHandle) -> bool {
     let story = page.run.story();
     let needs_controls = page.is_exploring || page.tool != Tool::Select || panels::is_expanded(page);
     page.view == View::Run && page.parts.has_all() && story.has_questions() && story.is_followed() && !needs_controls
@@ -228,7 +228,7 @@ fn command_callback(page: &PageHandle, command: Command) -> Callback<MouseEvent>
 }
 
 /// Answers the open question with a monitor, if that is one of its answers.
-pub(super) fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
+pub(crate) fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
     let Phase::Question(question_index) = page.run.story().with_lesson(Lesson::phase) else { return };
     let labels = page.run.with_player(|player| answer_labels(player.scenario(), question_index, page.lang));
     if let Some(answer_index) = labels.iter().position(|label| label.monitor == Some(monitor)) {
@@ -237,7 +237,7 @@ pub(super) fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
 }
 
 /// Returns the learner's score, if the page shows the last step of a lesson.
-pub(super) fn final_score(page: &PageHandle) -> Option<String> {
+pub(crate) fn final_score(page: &PageHandle) -> Option<String> {
     // A presenter reveals the answers to a class, so the score would be misleading.
     let is_shown =
         page.run.story().has_questions() && !page.is_presenting && StoryPosition::from_page(page).is_at_end();
@@ -258,7 +258,7 @@ pub(super) fn final_score(page: &PageHandle) -> Option<String> {
 }
 
 /// Whether the text column is showing choices that the learner has not answered.
-pub(super) fn is_asking(page: &PageHandle) -> bool {
+pub(crate) fn is_asking(page: &PageHandle) -> bool {
     match page.run.practice(|practice, _| practice.is_answered()) {
         Some(is_answered) => !is_answered,
         None => matches!(page.run.story().with_lesson(Lesson::screen_phase), Phase::Question(_)),
@@ -266,7 +266,7 @@ pub(super) fn is_asking(page: &PageHandle) -> bool {
 }
 
 /// Goes back or continues in whatever the text column shows. `source` is the element that received the key.
-pub(super) fn turn_step(page: &PageHandle, source: &Element, direction: Direction) {
+pub(crate) fn turn_step(page: &PageHandle, source: &Element, direction: Direction) {
     let story = page.run.story();
     if page.run.is_practicing() {
         practice::turn_step(page, source, direction);

@@ -12,12 +12,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{click_guard, content, effects};
-use crate::page::browser::host::scroll_into_view;
-use crate::page::browser::{site, use_element};
-use crate::page::code::{DecisionView, Listing, variable_table};
-use crate::page::stage::svg;
-use crate::page::state::{Change, Dialog, Effort, PageHandle, use_page, use_run};
-use crate::page::widgets::{is_repeated_click, step_buttons, translatable, with_code};
+use crate::browser::host::scroll_into_view;
+use crate::browser::{site, use_element};
+use crate::code::{DecisionView, Listing, variable_table};
+use crate::stage::svg;
+use crate::state::{Change, Dialog, Effort, PageHandle, use_page, use_run};
+use crate::widgets::{is_repeated_click, step_buttons, translatable, with_code};
 
 #[component]
 pub(crate) fn PracticeView() -> Html {

@@ -4,9 +4,9 @@ use monscope_view::episodes::EpisodeText;
 use yew::prelude::*;
 
 use super::content::render_transition;
-use crate::page::panels::why::{conclusion_box, use_refresh};
-use crate::page::state::use_page;
-use crate::page::widgets::translatable;
+use crate::panels::why::{conclusion_box, use_refresh};
+use crate::state::use_page;
+use crate::widgets::translatable;
 
 /// Shows the caption of the current episode, and then its conclusion. Compared runs keep a caption each.
 #[component]

@@ -4,7 +4,7 @@ use monscope_core::lesson::{Lesson, Phase, TaskStatus};
 use yew::prelude::*;
 
 use super::{StoryPosition, course};
-use crate::page::state::{Effort, PageHandle, use_page};
+use crate::state::{Effort, PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ProgressRecorderProps {

@@ -14,9 +14,9 @@ use monscope_view::timeline::{
 use web_sys::Element;
 
 use super::marker::{Marker, set_extent, set_length};
-use crate::page::browser::{rendered_scale, set_position};
-use crate::page::stage::canvas::{Canvas, measure_text_scale, read_palette};
-use crate::page::state::RunHandle;
+use crate::browser::{rendered_scale, set_position};
+use crate::stage::canvas::{Canvas, measure_text_scale, read_palette};
+use crate::state::RunHandle;
 
 /// Width of the area left of the playhead that is repainted after a new event. Arriving messages and expanding quiet
 /// periods can change that area.

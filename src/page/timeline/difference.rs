@@ -6,8 +6,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::page::browser::use_element;
-use crate::page::state::{use_page, use_run};
+use crate::browser::use_element;
+use crate::state::{use_page, use_run};
 
 /// A line across the lanes at the runs' first difference. The first run's timeline adds a button that seeks there.
 #[component]

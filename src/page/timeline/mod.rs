@@ -29,13 +29,13 @@ const MAX_LABELED_LANES: usize = 10;
 const MAX_FULL_NAME_CHARS: usize = 5;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct TimelineProps {
+pub(crate) struct TimelineProps {
     /// The headline at the current instant, for screen readers.
     pub headline: String,
 }
 
 #[component]
-pub(super) fn Timeline(props: &TimelineProps) -> Html {
+pub(crate) fn Timeline(props: &TimelineProps) -> Html {
     let page = use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let root = use_node_ref();
@@ -107,12 +107,12 @@ fn use_lane_labels(page: &PageHandle) -> Rc<Html> {
 }
 
 /// Whether the phase bar is the timeline's axis.
-pub(super) fn has_phase_axis(page: &PageHandle) -> bool {
+pub(crate) fn has_phase_axis(page: &PageHandle) -> bool {
     page.axis != Axis::Compressed && has_episode_row(page)
 }
 
 /// Whether the timeline shows episodes. Recordings have none, and compared runs share a linear scale.
-pub(super) fn has_episode_row(page: &PageHandle) -> bool {
+pub(crate) fn has_episode_row(page: &PageHandle) -> bool {
     let is_compared = page.view == View::Run && page.run.comparison(|_| ()).is_some();
     page.parts.has(Panel::Timeline) && !page.run.is_recorded() && !is_compared && !page.is_presenting
 }

@@ -8,10 +8,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::lifecycle::{diagnose_run, is_run_imported};
-use crate::page::browser::host::focus;
-use crate::page::browser::use_element;
-use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, PageHandle, View, use_page};
+use crate::browser::host::focus;
+use crate::browser::use_element;
+use crate::state::case::CaseChange;
+use crate::state::{Change, PageHandle, View, use_page};
 
 /// Whether the run on the stage is a simulation of the user's cluster.
 pub(crate) fn is_simulating(page: &PageHandle) -> bool {

@@ -5,9 +5,9 @@ use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::intake::{collect_files, open_files, open_text};
-use crate::page::browser::{site, use_element};
-use crate::page::state::case::{CaseChange, OpenCase, Submission, SubmissionCause};
-use crate::page::state::{Change, PageHandle, use_page};
+use crate::browser::{site, use_element};
+use crate::state::case::{CaseChange, OpenCase, Submission, SubmissionCause};
+use crate::state::{Change, PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct EvidenceFormProps {

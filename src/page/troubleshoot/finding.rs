@@ -11,10 +11,10 @@ use monscope_view::stage::provenance::EvidenceLevel;
 use yew::prelude::*;
 
 use super::parts::render_steps;
-use crate::page::browser::site;
-use crate::page::stage::svg::provenance_mark;
-use crate::page::state::PageHandle;
-use crate::page::widgets::{with_code, with_stage_in_view};
+use crate::browser::site;
+use crate::stage::svg::provenance_mark;
+use crate::state::PageHandle;
+use crate::widgets::{with_code, with_stage_in_view};
 
 pub(super) fn render_list(page: &PageHandle, entries: &[Entry]) -> Html {
     html! {

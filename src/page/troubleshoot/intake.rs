@@ -12,8 +12,8 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, File, FileList};
 
 use super::is_simulating;
-use crate::page::state::case::{CaseChange, Submission, SubmissionCause};
-use crate::page::state::{Change, Notice, PageHandle, View};
+use crate::state::case::{CaseChange, Submission, SubmissionCause};
+use crate::state::{Change, Notice, PageHandle, View};
 
 /// Opens files or text that were dropped or pasted on the page.
 pub(crate) fn open_transfer(page: &PageHandle, data: &DataTransfer) {

@@ -12,8 +12,8 @@ use yew::prelude::*;
 use super::intake::{prepare_document, text_file};
 use super::worker::use_worker;
 use super::{local_files, storage};
-use crate::page::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
-use crate::page::state::{Change, PageHandle, Subscription, UpdateRate, View};
+use crate::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
+use crate::state::{Change, PageHandle, Subscription, UpdateRate, View};
 
 /// Keeps the case in sync with the rest of the page. Called once, by `App`.
 #[hook]

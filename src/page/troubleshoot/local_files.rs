@@ -7,9 +7,9 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, Response, window};
 
 use super::intake::open_files;
-use crate::page::browser::address;
-use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, PageHandle};
+use crate::browser::address;
+use crate::state::case::CaseChange;
+use crate::state::{Change, PageHandle};
 
 const TOKEN_LENGTH: usize = 32;
 

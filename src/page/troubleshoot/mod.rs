@@ -22,9 +22,9 @@ use super::browser::{icon, use_element};
 use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, View, use_page};
 use super::widgets::{icon_button, with_code};
-pub(super) use banner::{SimulationBanner, is_real_cluster, is_simulating, run_belongs_to_case};
-pub(super) use intake::{open_transfer, prepare_document};
-pub(super) use lifecycle::{opens_report, use_case};
+pub(crate) use banner::{SimulationBanner, is_real_cluster, is_simulating, run_belongs_to_case};
+pub(crate) use intake::{open_transfer, prepare_document};
+pub(crate) use lifecycle::{opens_report, use_case};
 
 const BYTES_PER_MB: u64 = 1_000_000;
 

@@ -6,9 +6,9 @@ use monscope_diagnosis::shell::{Install, Method};
 use monscope_diagnosis::troubleshoot::Variant;
 use yew::prelude::*;
 
-use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, PageHandle};
-use crate::page::widgets::{CopyButton, copyable_command, select, with_code};
+use crate::state::case::CaseChange;
+use crate::state::{Change, PageHandle};
+use crate::widgets::{CopyButton, copyable_command, select, with_code};
 
 pub(super) fn render_steps(steps: &[NextStep]) -> Html {
     let render_step = |step: &NextStep| html! { <li><p>{ with_code(&step.text) }</p>{ commands(&step.commands) }</li> };

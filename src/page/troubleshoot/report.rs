@@ -12,12 +12,12 @@ use yew::prelude::*;
 use super::banner::simulate;
 use super::parts::{collection_section, method_selector};
 use super::{evidence, finding};
-use crate::page::browser::host::{focus, scroll_into_view};
-use crate::page::browser::use_element;
-use crate::page::panels::recorded_log::RecordedLog;
-use crate::page::state::case::{CaseChange, OpenCase};
-use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{CopyButton, load_chapter, render_blocks, toggle_group, use_loaded, with_code};
+use crate::browser::host::{focus, scroll_into_view};
+use crate::browser::use_element;
+use crate::panels::recorded_log::RecordedLog;
+use crate::state::case::{CaseChange, OpenCase};
+use crate::state::{Change, PageHandle, use_page};
+use crate::widgets::{CopyButton, load_chapter, render_blocks, toggle_group, use_loaded, with_code};
 
 #[component]
 pub(super) fn Report() -> Html {

@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::evidence::EvidenceForm;
 use super::parts::{collection_section, method_selector};
-use crate::page::state::case::{CaseChange, Submission, SubmissionCause};
-use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::with_code;
+use crate::state::case::{CaseChange, Submission, SubmissionCause};
+use crate::state::{Change, PageHandle, use_page};
+use crate::widgets::with_code;
 
 #[component]
 pub(super) fn StartScreen() -> Html {

@@ -9,9 +9,9 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use web_sys::{File, FilePropertyBag, Storage, window};
 
-use crate::page::browser::site;
-use crate::page::state::case::{CaseChange, Submission, SubmissionCause};
-use crate::page::state::{Change, PageHandle};
+use crate::browser::site;
+use crate::state::case::{CaseChange, Submission, SubmissionCause};
+use crate::state::{Change, PageHandle};
 
 const EVIDENCE_KEY: &str = "monscope-case";
 const OPTIONS_KEY: &str = "monscope-case-options";

@@ -12,11 +12,11 @@ use yew::prelude::*;
 
 use super::intake::open_scenario;
 use super::storage;
-use crate::page::browser::{now_ms, scripts};
-use crate::page::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
-use crate::page::state::{Change, Notice, PageHandle, View};
-use crate::page::widgets::code_spans;
+use crate::browser::{now_ms, scripts};
 use crate::protocol::{Job, Progress, Response};
+use crate::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
+use crate::state::{Change, Notice, PageHandle, View};
+use crate::widgets::code_spans;
 
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
 

@@ -5,9 +5,9 @@ use monscope_view::page_url::PageUrl;
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::page::browser::host::scroll_into_view;
-use crate::page::browser::{Icon, icon};
-use crate::page::state::PageHandle;
+use crate::browser::host::scroll_into_view;
+use crate::browser::{Icon, icon};
+use crate::state::PageHandle;
 
 /// Whether the event belongs to the second or a later click of a double click.
 pub(crate) fn is_repeated_click(event: &MouseEvent) -> bool {

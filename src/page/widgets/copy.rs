@@ -4,8 +4,8 @@ use monscope_core::text::Phrase;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::page::browser::write_to_clipboard;
-use crate::page::state::use_page;
+use crate::browser::write_to_clipboard;
+use crate::state::use_page;
 
 pub(crate) struct CopyHandle {
     /// Whether the last copy succeeded. `None` before a copy, and after a successful copy of another text.

@@ -7,8 +7,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::page::browser::host::{focus, shadow_root};
-use crate::page::browser::keys::plain_key;
+use crate::browser::host::{focus, shadow_root};
+use crate::browser::keys::plain_key;
 
 /// Returns the focused element in the shadow root that contains `element`.
 fn active_element(element: &Element) -> Option<Element> {

@@ -5,9 +5,9 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use super::buttons::icon_button;
-use crate::page::browser::host::{close_dialog, open_dialog};
-use crate::page::browser::icon;
-use crate::page::state::{Change, use_page};
+use crate::browser::host::{close_dialog, open_dialog};
+use crate::browser::icon;
+use crate::state::{Change, use_page};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ModalProps {

@@ -5,10 +5,10 @@ use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use super::focus::{arrow_key_target, keep_focus, use_popup_focus};
-use crate::page::browser::host::focus;
-use crate::page::browser::keys::{block_shortcut, plain_key};
-use crate::page::browser::{Icon, set_position, use_element};
-use crate::page::state::{Change, Menu, PageHandle, use_page};
+use crate::browser::host::focus;
+use crate::browser::keys::{block_shortcut, plain_key};
+use crate::browser::{Icon, set_position, use_element};
+use crate::state::{Change, Menu, PageHandle, use_page};
 
 /// The minimum distance between a popup and the edges of its container.
 const EDGE_MARGIN_PX: f32 = 4.0;

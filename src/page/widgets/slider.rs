@@ -5,7 +5,7 @@ use std::cell::Cell;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::page::browser::SwipeFilter;
+use crate::browser::SwipeFilter;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct SliderProps {

@@ -4,8 +4,8 @@ use monscope_core::text::Lang;
 use monscope_view::learn::manual::{Block, Section};
 use yew::prelude::*;
 
-use crate::page::browser::fetch_text;
-use crate::page::browser::scripts::asset_url;
+use crate::browser::fetch_text;
+use crate::browser::scripts::asset_url;
 
 /// Splits a text at its backticks, and marks the parts that are code. Unpaired backticks are ordinary text.
 pub(crate) fn code_spans(text: &str) -> impl Iterator<Item = (&str, bool)> {

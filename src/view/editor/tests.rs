@@ -9,9 +9,10 @@ use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Overlay, parse};
 use monscope_core::text::Lang;
 use monscope_test_support::arbitrary;
+use monscope_test_support::cases::scaled;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
-use proptest::test_runner::RngSeed;
+use proptest::test_runner::{FileFailurePersistence, RngSeed};
 
 use super::assist::{Completion, highlight};
 use super::*;
@@ -431,7 +432,8 @@ fn apply_step(step: EditorStep, draft: &mut Draft, now: &mut Time) {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: monscope_test_support::cases::scaled(256),
+        cases: scaled(256),
+        failure_persistence: Some(Box::new(FileFailurePersistence::WithSource("proptest-regressions"))),
         rng_seed: RngSeed::Fixed(48),
         ..ProptestConfig::default()
     })]

@@ -4,7 +4,7 @@
 use web_sys::{CssStyleDeclaration, Element, ScrollIntoViewOptions, ScrollLogicalPosition, window};
 
 use super::is_embedded;
-use crate::page::browser::rendered_scale;
+use crate::browser::rendered_scale;
 
 /// Scrolls by the shortest distance that makes `element` visible, as far as that is possible without the host page.
 pub(crate) fn scroll_into_view(element: &Element) {

@@ -7,7 +7,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, EventTarget, FocusEvent, PointerEvent, window};
 
-use crate::page::browser::site::is_top_level;
+use crate::browser::site::is_top_level;
 
 /// The events with which the reader chooses a part of the page.
 const CHOOSING_EVENTS: [&str; 6] = ["pointerdown", "pointerup", "click", "focusin", "input", "drop"];

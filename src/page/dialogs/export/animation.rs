@@ -11,11 +11,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
 
 use super::file;
-use crate::page::browser::scripts;
-use crate::page::dialogs::share;
-use crate::page::stage::canvas::{measure_text_scale, read_palette};
-use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
+use crate::browser::scripts;
+use crate::dialogs::share;
 use crate::protocol::{Drawing, Job, Response};
+use crate::stage::canvas::{measure_text_scale, read_palette};
+use crate::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
 #[derive(Clone, Copy)]
 pub(super) enum Format {

@@ -6,8 +6,8 @@ use monscope_core::text::{Lang, LocalizedText, Phrase};
 use monscope_view::share::file_errors;
 
 use super::file;
-use crate::page::browser::{FetchError, fetch_latest, scripts};
-use crate::page::story;
+use crate::browser::{FetchError, fetch_latest, scripts};
+use crate::story;
 
 pub(super) struct Course {
     /// The lessons as Learn lists them.

@@ -7,9 +7,9 @@ use monscope_view::wording::caption::scenario_name;
 use yew::prelude::*;
 
 use super::file;
-use crate::page::dialogs::share;
-use crate::page::state::{Change, PageHandle, View, use_page};
-use crate::page::widgets::{Modal, with_code};
+use crate::dialogs::share;
+use crate::state::{Change, PageHandle, View, use_page};
+use crate::widgets::{Modal, with_code};
 
 /// The editor lists the others.
 pub(super) const MAX_LISTED_ERRORS: usize = 10;

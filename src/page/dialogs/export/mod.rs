@@ -18,11 +18,11 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::browser::{prefers_reduced_motion, write_to_clipboard};
-use crate::page::dialogs::share;
-use crate::page::sequence::current_sequence;
-use crate::page::stage::canvas::{measure_text_scale, rasterize, read_palette};
-use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
+use crate::browser::{prefers_reduced_motion, write_to_clipboard};
+use crate::dialogs::share;
+use crate::sequence::current_sequence;
+use crate::stage::canvas::{measure_text_scale, rasterize, read_palette};
+use crate::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 use animation::Format;
 pub(crate) use guard::ExportGuard;
 pub(crate) use print::PrintSheet;

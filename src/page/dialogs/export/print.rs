@@ -5,13 +5,13 @@ use monscope_view::export::image::{ImageOptions, Window};
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::browser::print::{fill_while_printing, scalable_svg};
-use crate::page::browser::use_element;
-use crate::page::dialogs::share;
-use crate::page::stage::canvas::{measure_text_scale, read_palette};
-use crate::page::stage::prose;
-use crate::page::state::{PageHandle, use_page};
-use crate::page::story;
+use crate::browser::print::{fill_while_printing, scalable_svg};
+use crate::browser::use_element;
+use crate::dialogs::share;
+use crate::stage::canvas::{measure_text_scale, read_palette};
+use crate::stage::prose;
+use crate::state::{PageHandle, use_page};
+use crate::story;
 
 /// Each layout as (CSS class, image width, cluster view height), in pixels. All are rendered, and the style sheet shows
 /// the one that matches the paper's orientation and the column's width.

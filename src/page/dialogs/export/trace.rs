@@ -5,8 +5,8 @@ use monscope_core::player::Player;
 use web_sys::{Blob, BlobPropertyBag};
 
 use super::file::{save_blob, sleep};
-use crate::page::browser::{now_ms, write_to_clipboard};
-use crate::page::state::RunHandle;
+use crate::browser::{now_ms, write_to_clipboard};
+use crate::state::RunHandle;
 
 /// How long an export may block the page before it continues in the background.
 const MAX_BLOCKING_MS: f64 = 100.0;

@@ -14,11 +14,11 @@ use yew::prelude::*;
 use super::course::Course;
 use super::file;
 use super::guard::MAX_LISTED_ERRORS;
-use crate::page::browser::{fetch_latest, site};
-use crate::page::dialogs::share;
-use crate::page::navigation::current_mode;
-use crate::page::state::{Change, Notice, PageHandle, View};
-use crate::page::story;
+use crate::browser::{fetch_latest, site};
+use crate::dialogs::share;
+use crate::navigation::current_mode;
+use crate::state::{Change, Notice, PageHandle, View};
+use crate::story;
 
 const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; \
     style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";

@@ -14,9 +14,9 @@ use super::{
     ShareProps, base_url, is_local_url, link_options, names, omissions, select_on_focus, shared, use_copy_button,
     use_link,
 };
-use crate::page::browser::{listen, site, use_element};
-use crate::page::state::{Dialog, PageHandle, View, use_page, use_run};
-use crate::page::widgets::{Modal, copyable_command, toggle_group};
+use crate::browser::{listen, site, use_element};
+use crate::state::{Dialog, PageHandle, View, use_page, use_run};
+use crate::widgets::{Modal, copyable_command, toggle_group};
 
 /// The kinds of page that a snippet can be generated for, each with its label and usage hint.
 const HOSTS: [(Host, Phrase, Phrase); 4] = [

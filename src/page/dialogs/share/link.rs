@@ -15,9 +15,9 @@ use web_sys::Url;
 use yew::prelude::*;
 
 use super::{compress, names, shared};
-use crate::page::browser::site;
-use crate::page::panels;
-use crate::page::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
+use crate::browser::site;
+use crate::panels;
+use crate::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
 
 /// Returns the URL with which the page reloads itself in another language.
 pub(crate) fn reload_url(page: &PageHandle) -> PageUrl {

@@ -19,11 +19,11 @@ pub(crate) use self::link::{
 };
 use self::link::{base_url, use_link};
 use super::export;
-use crate::page::browser::host::{SelectionDirection, select_text, set_scroll_left};
-use crate::page::browser::{address, icon, site, use_element};
-use crate::page::state::{Change, Dialog, Menu, PageHandle, View, use_page};
-use crate::page::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
-use crate::page::{navigation, story, troubleshoot};
+use crate::browser::host::{SelectionDirection, select_text, set_scroll_left};
+use crate::browser::{address, icon, site, use_element};
+use crate::state::{Change, Dialog, Menu, PageHandle, View, use_page};
+use crate::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
+use crate::{navigation, story, troubleshoot};
 
 pub(crate) use embed::EmbedDialog;
 

@@ -7,10 +7,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{has_scenario, shows_real_cluster};
-use crate::page::browser::host::focus;
-use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, Dialog, PageHandle, View};
-use crate::page::troubleshoot;
+use crate::browser::host::focus;
+use crate::state::case::CaseChange;
+use crate::state::{Change, Dialog, PageHandle, View};
+use crate::troubleshoot;
 
 /// Returns what sharing the current view reveals, or `None` if it does not show a real cluster.
 fn disclosure(page: &PageHandle, shared: &Shared) -> Option<Disclosure> {

@@ -7,7 +7,7 @@ use monscope_core::scenario::{Change, Scenario, Scripted, read_change};
 use monscope_core::sim::Action;
 use monscope_core::text::{LocalizedText, Phrase};
 
-use crate::page::experiments::subject::Subject;
+use crate::experiments::subject::Subject;
 
 /// The aspect of the scenario that differs between the two compared runs.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -15,8 +15,8 @@ use yew::prelude::*;
 
 use super::form::text_field;
 use super::subject::Subject;
-use crate::page::state::{PageHandle, use_page};
-use crate::page::widgets::{select, with_code};
+use crate::state::{PageHandle, use_page};
+use crate::widgets::{select, with_code};
 use draft::{ChangeKind, Draft, replaceable_actions};
 
 /// How long after an added fault the comparison opens, in simulated time. The delay lets the two runs diverge.

@@ -6,9 +6,9 @@ use monscope_core::text::{Lang, LocalizedText, Phrase};
 use monscope_view::panels::histogram::HistogramAxis;
 use yew::prelude::*;
 
-use crate::page::browser::host::focus;
-use crate::page::experiments::form::{format_count, format_seconds};
-use crate::page::widgets::arrow_key_target;
+use crate::browser::host::focus;
+use crate::experiments::form::{format_count, format_seconds};
+use crate::widgets::arrow_key_target;
 
 const MAX_BINS: u64 = 30;
 const MAX_TICKS: u64 = 8;

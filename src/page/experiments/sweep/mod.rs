@@ -14,9 +14,9 @@ use yew::prelude::*;
 use super::form::{JobLayout, format_seconds, parse_end_time, parse_integer, text_field};
 use super::job::JobHandle;
 use super::subject::Subject;
-use crate::page::state::{Change, Experiment};
-use crate::page::widgets::select;
 use crate::protocol::Job;
+use crate::state::{Change, Experiment};
+use crate::widgets::select;
 use results::SweepResults;
 
 type SweepHandle = JobHandle<SweepForm, SweepResults>;

@@ -9,10 +9,10 @@ use yew::prelude::*;
 
 use super::chart::Metric;
 use super::{SweepHandle, chart};
-use crate::page::experiments::form::{format_count, format_seconds};
-use crate::page::experiments::job::{JobResults, StartedJob};
-use crate::page::widgets::with_code;
+use crate::experiments::form::{format_count, format_seconds};
+use crate::experiments::job::{JobResults, StartedJob};
 use crate::protocol::Response;
+use crate::widgets::with_code;
 
 /// The maximum length of each part of a generated run title. Each title includes the previous one, so repeated sweeps
 /// would otherwise exceed the length limit for titles.

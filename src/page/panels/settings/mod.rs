@@ -14,10 +14,10 @@ use monscope_view::wording::action_text::{ActionForm, describe_action};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::page::browser::host::focus;
-use crate::page::browser::keys::{block_shortcut, plain_key};
-use crate::page::state::{Change, Notice, PageHandle, use_page, use_run};
-use crate::page::widgets::use_popup_focus;
+use crate::browser::host::focus;
+use crate::browser::keys::{block_shortcut, plain_key};
+use crate::state::{Change, Notice, PageHandle, use_page, use_run};
+use crate::widgets::use_popup_focus;
 use view::SettingsForm;
 
 /// The maximum number of dropped script actions that a notice lists.

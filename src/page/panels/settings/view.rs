@@ -11,9 +11,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{FormController, KEEP_ACTIONS_FIELD, SettingsDraft};
-use crate::page::browser::icon;
-use crate::page::state::Change;
-use crate::page::widgets::{icon_button, select};
+use crate::browser::icon;
+use crate::state::Change;
+use crate::widgets::{icon_button, select};
 
 /// Returns the DOM id of a setting's field or, with a `suffix`, of its description or error.
 fn id(setting: Setting, suffix: &str) -> String {

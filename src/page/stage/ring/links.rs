@@ -5,7 +5,7 @@ use monscope_view::draw::svg::tenths;
 use monscope_view::stage::display::Link;
 use web_sys::Element;
 
-use crate::page::stage::shape_group::{ShapeGroup, append_svg, set_attr};
+use crate::stage::shape_group::{ShapeGroup, append_svg, set_attr};
 
 /// The SVG layer below the messages: outlines, links, and arrows that show which monitor follows which.
 pub(super) struct LinkLayer {

@@ -29,8 +29,8 @@ use yew::Callback;
 
 use super::canvas::{Canvas, measure_text_scale, read_palette};
 use super::shape_group::{append_svg, set_attr};
-use crate::page::browser::{SizeObserver, prefers_reduced_motion, rendered_scale};
-use crate::page::state::{RunHandle, Subscription, UpdateRate};
+use crate::browser::{SizeObserver, prefers_reduced_motion, rendered_scale};
+use crate::state::{RunHandle, Subscription, UpdateRate};
 use links::LinkLayer;
 use monitor::{ClickAction, MonitorElement, MonitorFlags};
 

@@ -7,7 +7,7 @@ use monscope_view::stage::display::DrawnMonitor;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use crate::page::stage::shape_group::{ShapeGroup, append_svg, set_attr};
+use crate::stage::shape_group::{ShapeGroup, append_svg, set_attr};
 
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct MonitorFlags {

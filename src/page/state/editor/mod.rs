@@ -17,7 +17,7 @@ use monscope_view::editor::{Draft, rounded_now};
 use monscope_view::wording::caption::title;
 
 use super::{Change, PageHandle};
-use crate::page::browser::{BrowserBackend, StorageHandle, now_ms, site};
+use crate::browser::{BrowserBackend, StorageHandle, now_ms, site};
 
 /// The id of the editor's panel.
 pub(crate) const EDITOR_TAB: &str = "editor";

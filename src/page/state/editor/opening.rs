@@ -10,8 +10,8 @@ use monscope_view::editor::history::TextHistory;
 use wasm_bindgen_futures::spawn_local;
 
 use super::{EDITOR_TAB, EditSession, SavedDraft, fingerprint, is_unchanged_run_of};
-use crate::page::browser::scripts::fetch_scenario;
-use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
+use crate::browser::scripts::fetch_scenario;
+use crate::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
 
 /// The load count of a draft that has not been loaded into the run yet.
 const NOT_LOADED: u32 = u32::MAX;

@@ -6,7 +6,7 @@ use monscope_core::player::Clock;
 use super::playback::{Frame, Playback, PlaybackTarget};
 use super::refresh_rate::DueUpdate;
 use super::{RunState, UpdateRate};
-use crate::page::browser::prefers_reduced_motion;
+use crate::browser::prefers_reduced_motion;
 
 impl PlaybackTarget for RunState {
     fn playback(&self) -> &Playback {

@@ -9,7 +9,7 @@ use monscope_view::episodes::{EpisodeText, EpisodeView, episode_views};
 use monscope_view::source::{Direction, SkipUnit};
 
 use super::{RunHandle, RunState};
-use crate::page::browser::prefers_reduced_motion;
+use crate::browser::prefers_reduced_motion;
 
 impl RunHandle {
     /// Returns all episodes that have begun, however long their analysis takes.

@@ -8,7 +8,7 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 
 use super::{RunHandle, RunState, reschedule_frames};
-use crate::page::browser::now_ms;
+use crate::browser::now_ms;
 
 /// Maximum time that a seek may block the page. A longer seek continues in the background.
 const MAX_BLOCKING_MS: f64 = 100.0;

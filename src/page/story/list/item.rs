@@ -15,10 +15,10 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::thumbnail::Thumbnail;
-use crate::page::browser::{icon, site};
-use crate::page::state::{Change, PageHandle, View};
-use crate::page::story::course;
-use crate::page::widgets::link;
+use crate::browser::{icon, site};
+use crate::state::{Change, PageHandle, View};
+use crate::story::course;
+use crate::widgets::link;
 
 /// The seed with which the list opens the exercise "Be a monitor".
 const FIRST_EXERCISE_SEED: u64 = 1;
@@ -162,7 +162,7 @@ pub(super) fn article_target(page: &PageHandle) -> &'static str {
 }
 
 /// Renders a short link to the primer, if the site has it.
-pub(in crate::page::story) fn primer_link(page: &PageHandle) -> Html {
+pub(in crate::story) fn primer_link(page: &PageHandle) -> Html {
     let lang = page.lang;
     let Some(folder_url) = site::folder_url() else { return Html::default() };
     html! {

@@ -15,10 +15,10 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::effects::focus_story;
-use crate::page::browser::host::{SelectionDirection, focus, select_text, shadow_root};
-use crate::page::browser::keys::plain_key;
-use crate::page::browser::{confirm, has_coarse_pointer};
-use crate::page::state::{Change, PageHandle, RunHandle, View, use_page};
+use crate::browser::host::{SelectionDirection, focus, select_text, shadow_root};
+use crate::browser::keys::plain_key;
+use crate::browser::{confirm, has_coarse_pointer};
+use crate::state::{Change, PageHandle, RunHandle, View, use_page};
 pub(super) use item::primer_link;
 use item::{ItemContext, Level};
 

@@ -4,9 +4,9 @@ use monscope_view::source::{Direction, SkipUnit};
 use web_sys::KeyboardEvent;
 
 use super::TimelineController;
-use crate::page::browser::keys::plain_key;
-use crate::page::state::{Change, PageHandle};
-use crate::page::timeline::canvas::TimelineRenderer;
+use crate::browser::keys::plain_key;
+use crate::state::{Change, PageHandle};
+use crate::timeline::canvas::TimelineRenderer;
 
 /// A key press pans the view by this fraction of its width.
 const PAN_FRACTION: f32 = 0.25;

@@ -23,10 +23,10 @@ use super::canvas::{DrawMode, TimelineElements, TimelineRenderer};
 use super::has_phase_axis;
 use super::marker::Marker;
 use super::pinch::PinchTracker;
-use crate::page::browser::host::{focus_with_pointer, is_embedded};
-use crate::page::browser::{SizeObserver, SwipeFilter, listen, local_position, set_position};
-use crate::page::stage::canvas::Canvas;
-use crate::page::state::{Axis, PageHandle, RunHandle, Subscription, Theme, UiHandle, UpdateRate, View};
+use crate::browser::host::{focus_with_pointer, is_embedded};
+use crate::browser::{SizeObserver, SwipeFilter, listen, local_position, set_position};
+use crate::stage::canvas::Canvas;
+use crate::state::{Axis, PageHandle, RunHandle, Subscription, Theme, UiHandle, UpdateRate, View};
 
 /// The distance at which a press becomes a drag instead of a click.
 const DRAG_THRESHOLD_PX: f32 = 4.0;
