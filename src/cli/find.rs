@@ -11,14 +11,14 @@ use clap::ArgGroup;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use monscope_core::experiment::{FaultKind, Found, Scan, Search, SearchSpec};
 use monscope_core::mon::Time;
-use monscope_core::text::{Lang, LocalizedText, Phrase};
+use monscope_core::text::{Lang, LocalizedText};
 use monscope_view::stage::release_caveat::clock_jump_caveat;
 use rayon::prelude::*;
 
 use crate::error::{Error, Result};
 use crate::progress::Progress;
 use crate::workers::{INTERRUPTED_EXIT_STATUS, Jobs, WorkerPool};
-use crate::{input, output, values};
+use crate::{input, output, phrase, values};
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -102,10 +102,10 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let workers = WorkerPool::start(&args.jobs)?;
 
     if search.ignored_actions() > 0 {
-        output::note(Phrase::CliFindIgnored.with("n", search.ignored_actions() as u64).text(lang));
+        output::note(phrase::CliFindIgnored.with("n", search.ignored_actions() as u64).text(lang));
     }
     if !scenario.compare.is_empty() {
-        output::note(lang.text(Phrase::FindFirstRunOnly));
+        output::note(lang.text(phrase::FindFirstRunOnly));
     }
     output::note(scenario.release_note().text(lang));
 
@@ -118,7 +118,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let shrink_result = workers.run(move || search.shrink(matching_run_index, lang));
     drop(progress);
     let Some(found_run) = shrink_result else {
-        output::warn(Phrase::CliFindUnshrunk.with("run", u64::from(scan.runs)).text(lang));
+        output::warn(phrase::CliFindUnshrunk.with("run", u64::from(scan.runs)).text(lang));
         return Ok(ExitCode::from(INTERRUPTED_EXIT_STATUS));
     };
     let found = found_run.ok_or_else(|| Error::new(format!("cannot reproduce run {}; this is a bug", scan.runs)))?;
@@ -135,7 +135,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
 fn report_not_found(search: &Search, scan: Scan, max_runs: u32, lang: Lang) -> ExitCode {
     let was_interrupted = scan.runs < max_runs;
     if was_interrupted {
-        let message = Phrase::CliFindInterrupted.with("done", u64::from(scan.runs)).with("runs", u64::from(max_runs));
+        let message = phrase::CliFindInterrupted.with("done", u64::from(scan.runs)).with("runs", u64::from(max_runs));
         output::warn(message.text(lang));
     }
     output::note(search.not_found(scan, lang));
@@ -181,9 +181,9 @@ fn scan_batch(search: &Search, run_indices: Range<u32>) -> Scan {
 fn summarize(found: &Found, scan: Scan) -> LocalizedText {
     let time_text = values::format_seconds(found.at);
     match found.faults.len() as u64 {
-        0 => Phrase::CliFindNoFaults.with("at", time_text),
+        0 => phrase::CliFindNoFaults.with("at", time_text),
         fault_count => {
-            Phrase::CliFindFound.with("at", time_text).with("run", u64::from(scan.runs)).with("faults", fault_count)
+            phrase::CliFindFound.with("at", time_text).with("run", u64::from(scan.runs)).with("faults", fault_count)
         }
     }
 }

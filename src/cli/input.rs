@@ -1,24 +1,25 @@
 //! Reads inputs: a built-in scenario by name, a file, or `-` for standard input.
 
 use std::borrow::Cow;
-use std::fs::{self, File};
-use std::io::{self, IsTerminal, Read};
+use std::fs::File;
+use std::io::{IsTerminal, Read};
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 use monscope_core::input::source_errors::{source_errors, status_warnings, with_source_lines};
 use monscope_core::input::{Document, FILE_MAX};
 use monscope_core::lint::{AuthorMistake, Linter, Severity};
-use monscope_core::scenario::Scenario;
-use monscope_core::scenario::gallery::{self, Entry, GALLERY};
+use monscope_core::scenario::gallery::{Entry, GALLERY};
 use monscope_core::scenario::syntax::Position;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::scenario::{Scenario, gallery};
+use monscope_core::text::Lang;
 use monscope_diagnosis::evidence::anonymize::HIDDEN_VALUE;
 use monscope_diagnosis::evidence::observation::Evidence;
 use monscope_diagnosis::evidence::{document_evidence, logs};
 use monscope_diagnosis::files::{document_text, open_document};
 
 use crate::error::{Error, Result};
-use crate::output;
+use crate::{output, phrase};
 
 /// The number of bytes read from the start of a file to detect whether it is a log. Matches the web UI's limit.
 const LOG_DETECTION_BYTES: u64 = 64 << 10;
@@ -158,7 +159,7 @@ pub(crate) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>> {
             return Ok(bytes);
         }
     }
-    Err(Error::new(format!("{}: {}", label(path), lang.text(Phrase::GivenLong)))
+    Err(Error::new(format!("{}: {}", label(path), lang.text(phrase::GivenLong)))
         .help("if it is a log, use `monscope why`, which has no size limit"))
 }
 

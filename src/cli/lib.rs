@@ -14,6 +14,7 @@ mod lab;
 mod list;
 mod output;
 mod own_files;
+pub mod phrase;
 mod picture;
 mod pipe_copies;
 mod progress;

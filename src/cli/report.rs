@@ -2,7 +2,7 @@
 
 use std::io;
 
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_diagnosis::findings::Severity;
 use monscope_diagnosis::report;
 use monscope_diagnosis::report::render::text::{LineRole, ReportLine};
@@ -12,7 +12,8 @@ use textwrap::core::Word;
 use textwrap::{Options, WordSeparator, WordSplitter};
 
 use crate::error::Result;
-use crate::output::{self, BOLD, FAILURE, LITERAL, PLAIN, Report, WARNING, escape, pad_right, width};
+use crate::output::{BOLD, FAILURE, LITERAL, PLAIN, Report, WARNING, escape, pad_right, width};
+use crate::{output, phrase};
 
 /// The minimum wrap width, which leaves room for text beside the labels.
 const MIN_COLUMNS: usize = 40;
@@ -54,9 +55,9 @@ pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
         None => lang.text(phrase).to_owned(),
     };
 
-    let intro = if install.method == Method::Rook { Phrase::CliScriptOnce } else { Phrase::CliScriptOnHosts };
+    let intro = if install.method == Method::Rook { phrase::CliScriptOnce } else { phrase::CliScriptOnHosts };
     let script = install.collection_script();
-    let text = format!("{}\n\n{}\n\n{}", wrap_phrase(intro), script.trim_end(), wrap_phrase(Phrase::CliScriptThen));
+    let text = format!("{}\n\n{}\n\n{}", wrap_phrase(intro), script.trim_end(), wrap_phrase(phrase::CliScriptThen));
     for line in text.lines() {
         output::print_detail(line);
     }

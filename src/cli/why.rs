@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use monscope_core::input::instant::Instant;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_diagnosis::evidence::Reading;
 use monscope_diagnosis::evidence::anonymize::format_name_mapping;
 use monscope_diagnosis::evidence::logs::Window;
@@ -15,9 +15,9 @@ use monscope_diagnosis::report::{Report, full_reports};
 use monscope_diagnosis::shell::Method;
 
 use crate::error::{Error, Result};
-use crate::evidence::{self, LoadedEvidence};
+use crate::evidence::LoadedEvidence;
 use crate::input::Paths;
-use crate::{output, report, values};
+use crate::{evidence, output, phrase, report, values};
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -131,7 +131,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         output::warn(warning);
     }
     if !replaced_names.is_empty() && !hides_names {
-        output::note(Phrase::RealNames.with("names", format_name_mapping(&replaced_names)).text(lang));
+        output::note(phrase::RealNames.with("names", format_name_mapping(&replaced_names)).text(lang));
     }
 
     if !errors.is_empty() {

@@ -12,6 +12,7 @@
 pub mod evidence;
 pub mod files;
 pub mod findings;
+pub mod phrase;
 pub mod report;
 pub mod shell;
 pub mod troubleshoot;

@@ -9,6 +9,8 @@
 //! * `figure` is a small alternative to `app`. `element` wraps both as custom elements with a JavaScript API.
 //! * `widgets` has shared components, and `browser` wraps the browser APIs that yew does not cover.
 
+pub mod phrase;
+
 cfg_select! {
     feature = "web" => {
         mod app;

@@ -16,6 +16,7 @@ pub mod figure;
 pub mod learn;
 pub mod page_url;
 pub mod panels;
+pub mod phrase;
 pub mod share;
 pub mod source;
 pub mod stage;

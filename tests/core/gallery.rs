@@ -8,7 +8,7 @@ use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario::gallery::{FIRST, GALLERY, Group, find, first};
 use monscope_core::scenario::{Scenario, When};
 use monscope_core::sim::Action;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::{Lang, phrase};
 use monscope_test_support::cases::scaled;
 use monscope_view::stage::scene_of_player::gather;
 use monscope_view::stage::verdict::verdict;
@@ -115,7 +115,7 @@ fn each_rule_has_a_short_story_in_its_own_topic_and_under_a_lesson() {
     let lessons = ListedLesson::list(paths.collect(), include_str!("../../www/course/topics.txt"), Lang::En);
     let topics = LearnEntry::by_topic(&lessons, "", Lang::En);
     let nested: Vec<_> = topics.iter().flat_map(|(_, entries)| entries).flat_map(|entry| entry.stories("")).collect();
-    let (_, entries) = topics.iter().find(|(topic, _)| *topic == Phrase::LearnRules).expect("the topic");
+    let (_, entries) = topics.iter().find(|(topic, _)| *topic == phrase::LearnRules).expect("the topic");
     assert_eq!(entries.len(), ElectionRule::ALL.len());
     for (entry, rule) in entries.iter().zip(ElectionRule::ALL) {
         let LearnEntry::Story(story) = entry else { panic!("{entry:?}") };

@@ -11,7 +11,7 @@ use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::scenario::{self, Change, Scenario};
 use monscope_core::sim::{Action, EventKind, Property};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 use monscope_view::draw::{Form, Shape};
 use monscope_view::episodes::{EpisodeText, captions};
@@ -20,6 +20,7 @@ use monscope_view::learn::practice::Practice;
 use monscope_view::panels::code::{DecisionCode, Listings};
 use monscope_view::panels::sequence::{Sequence, SequenceLayout, SequenceOptions};
 use monscope_view::panels::why;
+use monscope_view::phrase;
 use monscope_view::stage::headline::stage_verdict;
 use monscope_view::stage::label::{Detail, LabelContext, label};
 use monscope_view::stage::scene::Scene;
@@ -333,7 +334,7 @@ fn images_say_that_a_rule_is_off_and_practice_is_refused() {
             assert_eq!(text_of(&shapes).contains("Not Ceph: the rule “voter_grace” is off."), is_off);
         }
         assert_eq!(Practice::new(&mut player, Some(MonId(1)), Time::ZERO).is_none(), is_off);
-        assert_eq!(Practice::refusal(&player) == Phrase::PracticeNeedsRules, is_off);
+        assert_eq!(Practice::refusal(&player) == phrase::PracticeNeedsRules, is_off);
     }
 }
 

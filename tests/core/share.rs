@@ -7,12 +7,13 @@ use monscope_core::player::Player;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Action, Event};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 use monscope_view::editor::Draft;
 use monscope_view::figure::spec::FigureSpec;
 use monscope_view::page_url::AddressBar;
+use monscope_view::phrase;
 use monscope_view::share::{Opening, Sender, Shared, file_errors};
 use monscope_view::stage::menu::cut_off;
 
@@ -158,7 +159,7 @@ fn a_copy_from_any_step_plays_the_senders_answers_and_then_the_recipients() {
 fn a_question_is_shared_with_all_its_actions_or_not_at_all() {
     let sender = Session::new(&read(QUIZ).expect("a lesson")).play(Time::from_ms(15_000), |_| 1);
     let shared = sender.share(None, Opening::Now);
-    assert_eq!(shared.omissions, [Phrase::ShareOmitsAnswered.into()]);
+    assert_eq!(shared.omissions, [phrase::ShareOmitsAnswered.into()]);
     let lesson = read(&shared.text).expect("a lesson");
     assert_eq!((lesson.questions.len(), lesson.question_id(0), lesson.expects.len()), (1, Some("second"), 0));
     let whole = sender.share(None, Opening::FirstStep);
@@ -190,7 +191,7 @@ fn a_run_with_the_users_actions_has_no_story_and_no_built_in_title() {
             }
             let Scenario { title, notes, questions, .. } = recipient.player.scenario();
             assert!(notes.is_empty() && questions.is_empty(), "{context}");
-            assert_eq!(shared.omissions, [Phrase::ShareOmitsStory.into()]);
+            assert_eq!(shared.omissions, [phrase::ShareOmitsStory.into()]);
             assert_eq!(*title == story.title, GALLERY.iter().all(|entry| entry.scenario() != *story), "{context}");
         }
     }

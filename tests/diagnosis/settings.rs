@@ -3,7 +3,7 @@
 use monscope_core::input;
 use monscope_core::mon::Strategy;
 use monscope_core::scenario::Scenario;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::{Lang, phrase};
 use monscope_diagnosis::evidence::logs::TimeDefaults;
 use monscope_diagnosis::troubleshoot::{Outcome, Session, SimulationKind};
 
@@ -32,7 +32,7 @@ fn import_all_ways(status: &str, other: &str) -> Vec<Scenario> {
 
 /// Returns the simulated release, with a `?` if a warning says that it is assumed.
 fn describe_release(scenario: &Scenario) -> String {
-    let warnings = [Phrase::PrintedReleaseAssumed, Phrase::PrintedReleasesMixed];
+    let warnings = [phrase::PrintedReleaseAssumed, phrase::PrintedReleasesMixed];
     let is_assumed =
         scenario.import_remarks.iter().any(|remark| warnings.iter().any(|phrase| remark.contains(*phrase)));
     scenario.release_name() + if is_assumed { "?" } else { "" }

@@ -5,9 +5,9 @@ use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Scenario, parse};
 use monscope_core::sim::Action;
-use monscope_core::text::Phrase;
 use monscope_diagnosis::troubleshoot::{Case, SimulationKind};
 use monscope_view::editor::Draft;
+use monscope_view::phrase;
 use monscope_view::share::{Opening, Sender, Shared};
 
 use super::page::build_case;
@@ -99,7 +99,7 @@ fn an_fsid_is_replaced_whatever_its_form_but_only_in_an_imported_cluster() {
 
     let written = share(&parse(text).expect("a scenario"), None);
     assert!(written.text.contains("5d0c"));
-    assert!(written.disclosure(false).expect("a disclosure").sentences.contains(&Phrase::ShareFsid));
+    assert!(written.disclosure(false).expect("a disclosure").sentences.contains(&phrase::ShareFsid));
 }
 
 #[test]

@@ -2,9 +2,10 @@
 
 use monscope_core::input;
 use monscope_core::scenario::Scenario;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_diagnosis::evidence::observation::Evidence;
 use monscope_diagnosis::findings::Options;
+use monscope_diagnosis::phrase;
 use monscope_diagnosis::report::diagnose_for;
 use monscope_diagnosis::report::diagnosis_line::{Diagnosis, Reason};
 use monscope_diagnosis::shell::Method;
@@ -97,7 +98,7 @@ fn monmap_surgery_and_mon_add_are_never_suggested() {
         "around/28-two-monitors-two-answers.txt",
     ] {
         let found = format!("{:?}", diagnosis(&fixture(name)));
-        for advice in [Lang::En.text(Phrase::ClinicLost), "ceph mon add", "it is not running", "journalctl"] {
+        for advice in [Lang::En.text(phrase::ClinicLost), "ceph mon add", "it is not running", "journalctl"] {
             assert!(!found.contains(advice), "{name}: {advice}");
         }
     }

@@ -7,7 +7,8 @@ use monscope_core::mon::Options;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
 use monscope_core::text::glossary::Term;
-use monscope_view::wording::english_catalogs;
+
+use super::catalogs::english_catalogs;
 
 /// Each fact, with lower-case wordings that contradict it.
 const FALSE_CLAIMS: &[(&str, &[&str])] = &[

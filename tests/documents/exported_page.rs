@@ -4,7 +4,7 @@ use monscope_core::input::exported_page::{ExportedPageFilter, MAX_TAG_BYTES, exp
 use monscope_core::input::read;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::syntax::{DocError, Position};
-use monscope_core::text::Phrase;
+use monscope_core::text::phrase;
 use monscope_diagnosis::evidence::Reader;
 use monscope_diagnosis::files::open_document;
 
@@ -79,11 +79,11 @@ fn a_page_that_only_quotes_an_export_is_not_one() {
 fn an_unreadable_page_gets_its_own_error() {
     let whole = page("1", "monitors%203");
     for (html, phrase) in [
-        (page("2", "another format"), Phrase::ExportedLater),
-        (page("1", ""), Phrase::ExportedEmpty),
-        (page("1", "monitors%2"), Phrase::ExportedDamaged),
-        (page("", "monitors%203"), Phrase::ExportedDamaged),
-        (whole[..whole.find("</script").expect("an end tag")].to_owned(), Phrase::ExportedDamaged),
+        (page("2", "another format"), phrase::ExportedLater),
+        (page("1", ""), phrase::ExportedEmpty),
+        (page("1", "monitors%2"), phrase::ExportedDamaged),
+        (page("", "monitors%203"), phrase::ExportedDamaged),
+        (whole[..whole.find("</script").expect("an end tag")].to_owned(), phrase::ExportedDamaged),
     ] {
         assert_eq!(read_in_every_way(&html), Err(DocError::new(Position::NOWHERE, phrase)), "{html}");
     }

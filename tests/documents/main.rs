@@ -3,6 +3,7 @@
 
 mod advice;
 mod anonymize;
+mod catalogs;
 mod ceph_output;
 mod claims;
 mod corrupted;
@@ -21,6 +22,7 @@ mod panels;
 mod pasted;
 mod remarks;
 mod sections;
+mod sentences;
 mod snippets;
 mod spelling;
 mod surroundings;

@@ -3,7 +3,7 @@
 use monscope_core::mon::{Edition, MonId, Time};
 use monscope_core::scenario::{Origin, RankOrder, ReportedLeader, Scenario};
 use monscope_core::sim::{MonSpec, Starts};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::{Lang, phrase};
 use monscope_diagnosis::evidence::document_evidence;
 use monscope_diagnosis::evidence::observation::Evidence;
 use monscope_diagnosis::files::open_document;
@@ -312,7 +312,7 @@ fn an_invalid_monmap_gets_a_specific_error() {
     assert_eq!(not_now.monitors[1].starts, Starts::Up);
     let swapped = read(&MONMAP.replace("k\":0", "k\":2").replace("k\":1", "k\":0").replace("k\":2", "k\":1"));
     assert_eq!((swapped.monitors[0].name.as_str(), swapped.rank_order), ("a", RankOrder::ByAddress));
-    let advice = Lang::En.text(Phrase::GivenInstead);
+    let advice = Lang::En.text(phrase::GivenInstead);
     for (from, to, expected) in [
         ("\"c\"", "\"a\"", "line 1, column 1: two monitors are named `a`"),
         ("\"rank\":1", "\"rank\":0", "mons[1] (line 2, column 9): two monitors have rank 0"),
@@ -329,10 +329,10 @@ fn an_invalid_monmap_gets_a_specific_error() {
     }
     // A gap in the ranks means that a member was cut out.
     let gap = read_error(&MONMAP.replace("\"rank\":1", "\"rank\":2")).to_string();
-    assert_eq!(gap, format!("mons (line 1, column 19): {}", Lang::En.text(Phrase::PrintedCutOff)));
+    assert_eq!(gap, format!("mons (line 1, column 19): {}", Lang::En.text(phrase::PrintedCutOff)));
     // Redacted addresses are replaced.
     for (from, to) in [("10.0.0.9", "10.0.0.1"), ("10.0.0.9:6789/0", "-")] {
-        assert_eq!(read(&MONMAP.replace(from, to)).import_remarks, [Phrase::GivenHidden.into()], "{to}");
+        assert_eq!(read(&MONMAP.replace(from, to)).import_remarks, [phrase::GivenHidden.into()], "{to}");
     }
     let none = read_error(r#"{"mons":[]}"#).to_string();
     assert_eq!(

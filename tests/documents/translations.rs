@@ -6,8 +6,10 @@ use std::path::Path;
 
 use monscope_core::input;
 use monscope_core::scenario::gallery::GALLERY;
-use monscope_core::text::{Lang, Phrase, parse_catalog};
-use monscope_view::wording::english_catalogs;
+use monscope_core::text::{Lang, parse_catalog};
+use monscope_diagnosis::phrase;
+
+use super::catalogs::english_catalogs;
 
 /// Whether a template has words or punctuation outside its placeholders.
 fn needs_translation(template: &str) -> bool {
@@ -112,7 +114,7 @@ fn the_catalogs_of_the_scripts_match_their_english_texts() {
 
 #[test]
 fn the_scripts_have_the_same_decoding_errors_as_the_core() {
-    for phrase in [Phrase::DecodeInvalid, Phrase::DecodeZeroByte] {
+    for phrase in [phrase::DecodeInvalid, phrase::DecodeZeroByte] {
         let entry = format!("{}: {:?}", phrase.id(), phrase.with("line", "{line}").text(Lang::En));
         assert!(include_str!("../../www/element/telling.js").contains(&entry), "{entry}");
     }

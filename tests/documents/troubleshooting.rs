@@ -3,16 +3,17 @@
 use std::collections::BTreeSet;
 
 use monscope_core::text::{Lang, Phrase};
+use monscope_diagnosis::phrase;
 
 /// The sections of `docs/troubleshooting.md` and its translations, in order.
 pub(super) const GUIDE_TITLES: [Phrase; 7] = [
-    Phrase::ClinicTooFew,
-    Phrase::ClinicOutside,
-    Phrase::ClinicAgain,
-    Phrase::ClinicComesAndGoes,
-    Phrase::ClinicClockSkew,
-    Phrase::ClinicLost,
-    Phrase::ClinicRestart,
+    phrase::ClinicTooFew,
+    phrase::ClinicOutside,
+    phrase::ClinicAgain,
+    phrase::ClinicComesAndGoes,
+    phrase::ClinicClockSkew,
+    phrase::ClinicLost,
+    phrase::ClinicRestart,
 ];
 
 #[test]
@@ -47,10 +48,10 @@ fn guide(lang: Lang, title: Phrase) -> &'static str {
 #[test]
 fn guides_that_stop_or_ping_a_monitor_warn_about_rook() {
     for lang in Lang::ALL {
-        assert!(guide(*lang, Phrase::ClinicRestart).contains("ceph.rook.io/do-not-reconcile=true"));
-        for title in [Phrase::ClinicTooFew, Phrase::ClinicOutside, Phrase::ClinicAgain, Phrase::ClinicComesAndGoes] {
+        assert!(guide(*lang, phrase::ClinicRestart).contains("ceph.rook.io/do-not-reconcile=true"));
+        for title in [phrase::ClinicTooFew, phrase::ClinicOutside, phrase::ClinicAgain, phrase::ClinicComesAndGoes] {
             let text = guide(*lang, title);
-            assert!(text.contains("operator") && text.contains(lang.text(Phrase::ClinicRestart)), "{text}");
+            assert!(text.contains("operator") && text.contains(lang.text(phrase::ClinicRestart)), "{text}");
             assert_eq!(text.contains("`ping "), text.contains("Service"), "{text}");
         }
     }
@@ -59,7 +60,7 @@ fn guides_that_stop_or_ping_a_monitor_warn_about_rook() {
 #[test]
 fn the_exceptions_to_monmap_surgery_precede_its_first_step() {
     for lang in Lang::ALL {
-        let (before, _) = guide(*lang, Phrase::ClinicLost).split_once("\n1. ").expect("steps");
+        let (before, _) = guide(*lang, phrase::ClinicLost).split_once("\n1. ").expect("steps");
         for words in
             ["`ceph-FSID@mon.b`", "`/var/lib/ceph/FSID/mon.b`", "toolbox", "#recovery-using-osds", "#monitor-backup"]
         {
@@ -72,13 +73,13 @@ fn the_exceptions_to_monmap_surgery_precede_its_first_step() {
 fn guides_cover_stretch_mode_key_rotation_and_proxmox() {
     for lang in Lang::ALL {
         for (title, words) in [
-            (Phrase::ClinicRestart, "--set-crush-location"),
-            (Phrase::ClinicRestart, "`ceph mon set_new_tiebreaker d`"),
-            (Phrase::ClinicOutside, "lacks a crush_location"),
-            (Phrase::ClinicOutside, "ceph auth get mon. |"),
-            (Phrase::ClinicOutside, "`mkdir -p /var/lib/ceph/mon/ceph-c`"),
-            (Phrase::ClinicOutside, "`/etc/pve/ceph.conf`"),
-            (Phrase::ClinicOutside, "`_admin`"),
+            (phrase::ClinicRestart, "--set-crush-location"),
+            (phrase::ClinicRestart, "`ceph mon set_new_tiebreaker d`"),
+            (phrase::ClinicOutside, "lacks a crush_location"),
+            (phrase::ClinicOutside, "ceph auth get mon. |"),
+            (phrase::ClinicOutside, "`mkdir -p /var/lib/ceph/mon/ceph-c`"),
+            (phrase::ClinicOutside, "`/etc/pve/ceph.conf`"),
+            (phrase::ClinicOutside, "`_admin`"),
         ] {
             assert!(guide(*lang, title).contains(words), "{words}");
         }

@@ -21,7 +21,6 @@ mod overlays;
 mod practice;
 mod releases;
 mod scenes;
-mod sentences;
 mod sites;
 mod source;
 mod stage;

@@ -2,8 +2,9 @@
 
 use monscope_core::mon::{Kind, MonId};
 use monscope_core::scenario::gallery;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_core::{Player, Time, parse_scenario};
+use monscope_page::phrase;
 use monscope_view::draw::{Form, Shape, glyph};
 use monscope_view::export::image;
 use monscope_view::panels::log;
@@ -401,7 +402,7 @@ fn a_restarted_monitor_has_no_epoch_in_its_name_until_it_has_read_one() {
 
 #[test]
 fn the_heal_buttons_and_the_recover_phase_have_different_labels() {
-    for (lang, heal) in Lang::ALL.iter().flat_map(|lang| [(lang, Phrase::HealPartition), (lang, Phrase::MenuHeal)]) {
-        assert_ne!(lang.text(heal), lang.text(Phrase::PhaseRecover));
+    for (lang, heal) in Lang::ALL.iter().flat_map(|lang| [(lang, phrase::HealPartition), (lang, phrase::MenuHeal)]) {
+        assert_ne!(lang.text(heal), lang.text(phrase::PhaseRecover));
     }
 }

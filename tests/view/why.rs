@@ -7,8 +7,9 @@ use monscope_core::player::Player;
 use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Event, EventKind};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::panels::why::{self, Answer, Reached, Row, Why};
+use monscope_view::phrase;
 use monscope_view::wording::branch_texts;
 
 fn play_built_in(name: &str, seed: Option<u64>, until_ms: u64) -> Player {
@@ -253,9 +254,9 @@ fn check_values(why: &Why, event: &Event, name: &str) {
         }
     }
     let stories: Vec<&str> = if why.steps.iter().any(|step| matches!(step.branch, Branch::Start1 | Branch::AStart1)) {
-        vec![Lang::En.template(Phrase::CodeNotParticipating)]
+        vec![Lang::En.template(phrase::CodeNotParticipating)]
     } else if event.kind == EventKind::Boot && choices.is_empty() {
-        vec![Lang::En.template(Phrase::CodeStarted)]
+        vec![Lang::En.template(phrase::CodeStarted)]
     } else {
         choices.iter().map(|it| branch_texts(*it, Lang::En).story).collect()
     };

@@ -1,13 +1,13 @@
 //! Checks the scenario of a web page that monscope exported.
 
 use monscope_core::DocError;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::dom;
 use super::figure::{check_application, to_problem};
 use super::folder::PageFile;
 use super::results::{FigureResult, PageResult, Problem, ProblemKind};
-use crate::output;
+use crate::{output, phrase};
 
 /// Whether a browser would find the scenario's element. The core's scanner can be wrong about unusual markup, and must
 /// not hide a page's figures.
@@ -21,7 +21,7 @@ pub(super) fn check(scenario: Result<String, DocError>, file: &PageFile, lang: L
             let findings = check_application(&text, &|_| None);
             findings.into_iter().map(|finding| to_problem(finding, lang)).collect()
         }
-        Err(error) if file.is_whole_site && error.message == Phrase::ExportedEmpty.into() => {
+        Err(error) if file.is_whole_site && error.message == phrase::ExportedEmpty.into() => {
             output::note(format!("skipping `{}`: it is an exported web page without a scenario", file.label));
             return PageResult::default();
         }

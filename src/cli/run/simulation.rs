@@ -11,8 +11,8 @@ use monscope_core::sim::{Event, Trace};
 use monscope_core::text::{Lang, Phrase};
 
 use super::violations::Violations;
-use crate::output;
 use crate::progress::Progress;
+use crate::{output, phrase};
 
 /// The result of checking one `expect` line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,9 +102,9 @@ fn expectation_status(player: &Player, expect: &Expect, met: ExpectationStatus, 
 pub(crate) fn limit_warning(player: &Player, lang: Lang) -> Option<String> {
     let limit = player.world().reached_limit()?;
     let phrase = match limit {
-        Limit::MessagesInFlight => Phrase::CliMessageLimit,
-        Limit::EventsPerSecond => Phrase::CliEventRateLimit,
-        Limit::Events => Phrase::CliEventLimit,
+        Limit::MessagesInFlight => phrase::CliMessageLimit,
+        Limit::EventsPerSecond => phrase::CliEventRateLimit,
+        Limit::Events => phrase::CliEventLimit,
     };
     let stopped_at = player.limit_reached_at().unwrap_or(player.now());
     Some(phrase.with("at", stopped_at.to_string()).with("limit", limit.value()).text(lang))
@@ -136,11 +136,11 @@ impl Outcome {
         for (expect_line, status) in &self.expectations {
             let build_message = |phrase: Phrase| phrase.with("expect", expect_line.as_str());
             let skipped_message =
-                || build_message(Phrase::CliExpectSkipped).with("at", self.end.to_string()).text(lang);
+                || build_message(phrase::CliExpectSkipped).with("at", self.end.to_string()).text(lang);
             match status {
                 Status::Met => {}
-                Status::Failed => output::error(build_message(Phrase::CliExpectFailed).text(lang)),
-                Status::Void => output::warn(build_message(Phrase::CliExpectVoid).text(lang)),
+                Status::Failed => output::error(build_message(phrase::CliExpectFailed).text(lang)),
+                Status::Void => output::warn(build_message(phrase::CliExpectVoid).text(lang)),
                 Status::NotDue => output::warn(skipped_message()),
                 Status::NotReached => output::error(skipped_message()),
             }

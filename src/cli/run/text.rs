@@ -10,7 +10,7 @@ use monscope_core::player::episodes::Episodes;
 use monscope_core::player::phases::Phases;
 use monscope_core::scenario::Origin;
 use monscope_core::sim::{Event, EventKind};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::episodes::{EpisodeText, repair_label};
 use monscope_view::panels::log;
 use monscope_view::stage::headline::stage_verdict;
@@ -24,6 +24,7 @@ use monscope_view::wording::names::Names;
 use super::simulation::{self, Outcome, Status};
 use super::violations::Violations;
 use crate::output::{BOLD, FAILURE, PLAIN, Report, SUCCESS, WARNING};
+use crate::phrase;
 use crate::progress::Progress;
 
 /// The maximum number of timeline rows. Excess rows are omitted from the middle.
@@ -94,13 +95,13 @@ fn write_timeline(report: &mut Report, mut rows: Vec<Row>, player: &Player, lang
     rows.sort_by_key(|row| row.at);
     if rows.len() > MAX_ROWS {
         let omitted = MAX_ROWS / 2..rows.len() - MAX_ROWS / 2;
-        let text = lang.owned(Phrase::CliOmitted);
+        let text = lang.owned(phrase::CliOmitted);
         let placeholder = Row { at: rows[omitted.start].at, style: PLAIN, text };
         rows.splice(omitted, [placeholder]);
     }
 
     for (index, at) in player.steps().enumerate().filter(|(_, at)| *at <= player.now()) {
-        let text = Phrase::EpisodeNote.with("text", player.scenario().note_in(index, lang)).text(lang);
+        let text = phrase::EpisodeNote.with("text", player.scenario().note_in(index, lang)).text(lang);
         rows.push(Row { at, style: PLAIN, text });
     }
     rows.sort_by_key(|row| row.at);
@@ -176,14 +177,14 @@ fn write_heading(report: &mut Report, player: &Player, lang: Lang) {
         report.line(WARNING, notice.text(lang));
     }
     if scenario.origin != Origin::Written {
-        report.line(PLAIN, lang.text(Phrase::CliSimulated));
+        report.line(PLAIN, lang.text(phrase::CliSimulated));
     }
 }
 
 /// Writes the cluster's final state, its repair if there is one, and the run's totals.
 fn write_end_state(report: &mut Report, player: &Player, phases: &mut Phases, lang: Lang) {
     let state = describe_state(player, phases, lang);
-    report.line(BOLD, Phrase::CliEnd.with("at", player.now().to_string()).with("state", state).text(lang));
+    report.line(BOLD, phrase::CliEnd.with("at", player.now().to_string()).with("state", state).text(lang));
     for sentence in (Names { player, lang }).describe_sync_loops() {
         report.line(WARNING, sentence);
     }
@@ -191,11 +192,11 @@ fn write_end_state(report: &mut Report, player: &Player, phases: &mut Phases, la
     // Run the search for a repair to its end.
     while !phases.episodes.search_repair_slice(player) {}
     if let Some(repair) = repair_label(&phases.episodes, player, lang) {
-        report.line(PLAIN, format!("{} {repair}", lang.text(Phrase::EpisodeRepair)));
+        report.line(PLAIN, format!("{} {repair}", lang.text(phrase::EpisodeRepair)));
     }
 
     let world = player.world();
-    let totals = Phrase::CliTotals.with("n", u64::from(world.victories())).with("span", lang.span(world.unwritable()));
+    let totals = phrase::CliTotals.with("n", u64::from(world.victories())).with("span", lang.span(world.unwritable()));
     report.line(PLAIN, totals.text(lang));
 }
 
@@ -208,7 +209,7 @@ fn write_expectation_counts(report: &mut Report, outcome: &Outcome, lang: Lang) 
     let met = count(Status::Met);
     let failed = count(Status::Failed);
     let skipped = outcome.expectations.len() as u64 - met - failed;
-    let message = Phrase::CliExpectations.with("met", met).with("failed", failed).with("skipped", skipped);
+    let message = phrase::CliExpectations.with("met", met).with("failed", failed).with("skipped", skipped);
     report.line(if outcome.passed() { PLAIN } else { FAILURE }, message.text(lang));
 }
 
@@ -223,7 +224,7 @@ fn write_comparison(report: &mut Report, first_run: &Player, outcome: &mut Outco
     // If the second run ended earlier, replay the first up to the same time.
     let truncated_first_run;
     let first_run = if second_run.now() < first_run.now() {
-        report.line(PLAIN, Phrase::CompareCliEnd.with("at", second_run.now().to_string()).text(lang));
+        report.line(PLAIN, phrase::CompareCliEnd.with("at", second_run.now().to_string()).text(lang));
         (truncated_first_run, _) = simulation::replay(first_run.scenario().clone(), second_run.now(), lang);
         &truncated_first_run
     } else {
@@ -238,7 +239,7 @@ fn write_comparison(report: &mut Report, first_run: &Player, outcome: &mut Outco
 
     let [_, second_row] = &summary.rows;
     let about_second_run = |warning: String| {
-        Phrase::CompareCliSecondRun.with("run", &second_row.label).with("warning", warning).text(lang)
+        phrase::CompareCliSecondRun.with("run", &second_row.label).with("warning", warning).text(lang)
     };
     for sentence in second_violations.sentences(&second_run, lang) {
         report.line(FAILURE, about_second_run(sentence));
@@ -251,7 +252,7 @@ fn write_comparison(report: &mut Report, first_run: &Player, outcome: &mut Outco
 fn write_comparison_summary(report: &mut Report, summary: &ComparisonSummary, lang: Lang) {
     report.line(BOLD, &summary.sentence);
     for row in &summary.rows {
-        let line = Phrase::CompareCliRow
+        let line = phrase::CompareCliRow
             .with("run", &row.label)
             .with("leader", row.leader_text(lang))
             .with("n", u64::from(row.elections))
@@ -264,6 +265,6 @@ fn describe_state(player: &Player, phases: &Phases, lang: Lang) -> String {
     let scene = Scene { focus: phases.focus(player), ..gather(player) };
     let verdict = stage_verdict(&scene.with_all_details(), player.now(), lang);
     let state =
-        Phrase::CliState.with("headline", verdict.headline.text().trim_end()).with("detail", verdict.line.text());
+        phrase::CliState.with("headline", verdict.headline.text().trim_end()).with("detail", verdict.line.text());
     state.text(lang).trim_end().to_owned()
 }

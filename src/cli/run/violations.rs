@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use monscope_core::player::Player;
 use monscope_core::sim::{Event, Property};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::wording::names::Names;
+
+use crate::phrase;
 
 /// The first violation of each invariant, and the number of its violations. A long run's trace does not keep them.
 #[derive(Default)]
@@ -23,7 +25,7 @@ impl Violations {
     /// Returns one sentence for each violated invariant.
     pub(crate) fn sentences(&self, player: &Player, lang: Lang) -> impl Iterator<Item = String> {
         self.0.iter().map(move |(property, &(first, count))| {
-            let phrase = if count == 1 { Phrase::CliViolation } else { Phrase::CliViolations };
+            let phrase = if count == 1 { phrase::CliViolation } else { phrase::CliViolations };
             phrase
                 .with("what", property.id())
                 .with("n", count)

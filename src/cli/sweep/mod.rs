@@ -20,7 +20,7 @@ use rayon::prelude::*;
 use crate::error::{Error, Result};
 use crate::progress::Progress;
 use crate::workers::{INTERRUPTED_EXIT_STATUS, Jobs, WorkerPool};
-use crate::{input, output, values};
+use crate::{input, output, phrase, values};
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -78,7 +78,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         if scenario.title.is_empty() { &input::label(&args.input) } else { lang.translate_built_in(&scenario.title) };
     let results = SweepResults { title, sweep: &sweep, tallies };
     if results.is_partial() {
-        output::warn(results.fill_run_counts(Phrase::CliSweepInterrupted).text(lang));
+        output::warn(results.fill_run_counts(phrase::CliSweepInterrupted).text(lang));
     }
     if results.finished_runs() > 0 {
         print_results(&results, args.format, lang)?;
@@ -103,20 +103,20 @@ fn print_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
     let Some(variant) = sweep.variants().first() else { return };
     let is_varied = |setting: &str| variant.values.iter().any(|(name, _)| name == setting);
     if is_varied("strategy") && scenario.edition != Edition::Modern {
-        output::note(lang.text(Phrase::CliSweepModern));
+        output::note(lang.text(phrase::CliSweepModern));
     }
     if variant.scenario.network.session == Session::Messenger && scenario.network.session != Session::Messenger {
-        output::note(lang.text(Phrase::CliSweepMessenger));
+        output::note(lang.text(phrase::CliSweepMessenger));
     }
 }
 
 fn print_caveats(sweep: &Sweep, format: Format, lang: Lang) {
     if sweep.ends_early() {
-        output::note(lang.text(Phrase::CliSweepEndsEarly));
+        output::note(lang.text(phrase::CliSweepEndsEarly));
     }
     // Tell the user that the scenario's `compare` lines are ignored, unless the table's subtitle will say so.
     if sweep.omits_compared_changes() && !matches!(format, Format::Table) {
-        output::note(lang.text(Phrase::SweepFirstRunOnly));
+        output::note(lang.text(phrase::SweepFirstRunOnly));
     }
     for warning in sweep.warnings() {
         output::warn(warning.text(lang));
@@ -203,13 +203,13 @@ impl SweepResults<'_> {
     /// Returns the lines shown below the title: the run count, the release, and a note if the scenario's `compare`
     /// lines were ignored.
     fn subtitles(&self, lang: Lang) -> Vec<String> {
-        let phrase = if self.is_partial() { Phrase::CliSweepPartial } else { Phrase::CliSweepRuns };
+        let phrase = if self.is_partial() { phrase::CliSweepPartial } else { phrase::CliSweepRuns };
         let run_count_line =
             self.fill_run_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);
 
         let mut lines = vec![run_count_line, self.sweep.release_note().text(lang)];
         if self.sweep.omits_compared_changes() {
-            lines.push(lang.text(Phrase::SweepFirstRunOnly).to_owned());
+            lines.push(lang.text(phrase::SweepFirstRunOnly).to_owned());
         }
         lines
     }

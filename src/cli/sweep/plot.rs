@@ -8,7 +8,7 @@ use monscope_view::draw::text_width::text_width;
 use monscope_view::panels::histogram::HistogramAxis;
 
 use super::{SweepResults, format_rounded_seconds};
-use crate::{theme, values};
+use crate::{phrase, theme, values};
 
 const WIDTH: f32 = 840.0;
 const MARGIN: f32 = 20.0;
@@ -44,7 +44,7 @@ struct Column {
 const COLUMNS: [Column; 2] = [
     Column {
         distribution_of: |tally| &tally.unwritable_ms,
-        axis_label: Phrase::CliSweepBlockedAxis,
+        axis_label: phrase::CliSweepBlockedAxis,
         format_tick: |millis| values::format_seconds(Time::from_ms(millis)),
         format_value: format_rounded_seconds,
         color_name: "fault",
@@ -54,7 +54,7 @@ const COLUMNS: [Column; 2] = [
     },
     Column {
         distribution_of: |tally| &tally.elections,
-        axis_label: Phrase::CliSweepElections,
+        axis_label: phrase::CliSweepElections,
         format_tick: |count| count.to_string(),
         format_value: |count| count.to_string(),
         color_name: "electing",
@@ -67,7 +67,7 @@ const COLUMNS: [Column; 2] = [
 pub(super) fn render_svg(results: &SweepResults<'_>, lang: Lang) -> String {
     let mut subtitles: Vec<_> = results.subtitles(lang).iter().map(|line| line.replace('`', "")).collect();
     if results.has_lower_bounds() {
-        subtitles.push([Phrase::SweepLowerBound, Phrase::SweepHollowBars].map(|phrase| lang.text(phrase)).join(" "));
+        subtitles.push([phrase::SweepLowerBound, phrase::SweepHollowBars].map(|phrase| lang.text(phrase)).join(" "));
     }
 
     let baseline_of = |line_index: usize| TITLE_BASELINE + LINE_HEIGHT * line_index as f32;
@@ -116,7 +116,7 @@ fn format_heading(variant: &Variant, tally: &Tally, lang: Lang) -> String {
         parts.push(label);
     }
     if tally.unrecovered() > 0 {
-        parts.push(Phrase::CliSweepUnrecoveredRuns.with("n", u64::from(tally.unrecovered())).text(lang));
+        parts.push(phrase::CliSweepUnrecoveredRuns.with("n", u64::from(tally.unrecovered())).text(lang));
     }
     parts.join(" · ")
 }
@@ -161,7 +161,7 @@ impl Column {
         let Some([_, median, p95, max]) = distribution.format_quantiles(self.format_value) else {
             return String::new();
         };
-        Phrase::CliSweepSummary.with("median", median).with("high", p95).with("max", max).text(lang)
+        phrase::CliSweepSummary.with("median", median).with("high", p95).with("max", max).text(lang)
     }
 }
 
@@ -238,7 +238,7 @@ impl Plot {
 
         let label_right = axes.column.left - 6.0;
         self.write_text("ink-2 end", (label_right, top + 8.0), &axes.max_count.to_string());
-        self.write_text("ink end", (label_right, bottom - 28.0), self.lang.text(Phrase::CliSweepRunsAxis));
+        self.write_text("ink end", (label_right, bottom - 28.0), self.lang.text(phrase::CliSweepRunsAxis));
         self.write_text("ink-2 end", (label_right, bottom), "0");
     }
 

@@ -7,9 +7,10 @@ use monscope_core::text::{Lang, Phrase};
 
 use super::{SweepResults, final_leaders, format_rounded_seconds};
 use crate::output::{BOLD, PLAIN, Report, pad_right, width};
+use crate::phrase;
 
 const QUANTILE_LABELS: [Phrase; 4] =
-    [Phrase::CliSweepMin, Phrase::CliSweepMedian, Phrase::CliSweepP95, Phrase::CliSweepMax];
+    [phrase::CliSweepMin, phrase::CliSweepMedian, phrase::CliSweepP95, phrase::CliSweepMax];
 
 /// Adjacent columns of the table, rendered as lines: a heading, the column names, then one line per variant.
 type ColumnGroup = Vec<String>;
@@ -32,9 +33,9 @@ pub(super) fn render(results: &SweepResults<'_>, lang: Lang) -> Report {
         report.line(style, cells.join("    ").trim_end());
     }
 
-    report.newline().line(PLAIN, lang.text(Phrase::CliSweepLegend));
+    report.newline().line(PLAIN, lang.text(phrase::CliSweepLegend));
     if results.has_lower_bounds() {
-        report.line(PLAIN, lang.text(Phrase::SweepLowerBound));
+        report.line(PLAIN, lang.text(phrase::SweepLowerBound));
     }
     report
 }
@@ -50,15 +51,15 @@ fn column_groups(results: &SweepResults<'_>, lang: Lang) -> Vec<ColumnGroup> {
     }
 
     let outages = results.tallies.iter().map(|tally| &tally.unwritable_ms);
-    groups.push(quantile_columns(Phrase::CliSweepBlocked, outages, format_rounded_seconds, lang));
+    groups.push(quantile_columns(phrase::CliSweepBlocked, outages, format_rounded_seconds, lang));
 
     let elections = results.tallies.iter().map(|tally| &tally.elections);
-    groups.push(quantile_columns(Phrase::CliSweepElections, elections, |count| count.to_string(), lang));
+    groups.push(quantile_columns(phrase::CliSweepElections, elections, |count| count.to_string(), lang));
 
     let unrecovered_counts = results.tallies.iter().map(|tally| [tally.unrecovered().to_string()]);
-    groups.push(numeric_columns("", [lang.text(Phrase::CliSweepUnrecovered)], unrecovered_counts));
+    groups.push(numeric_columns("", [lang.text(phrase::CliSweepUnrecovered)], unrecovered_counts));
 
-    groups.push(text_column(lang.text(Phrase::CliSweepLeaders), results.rows().map(format_final_leaders)));
+    groups.push(text_column(lang.text(phrase::CliSweepLeaders), results.rows().map(format_final_leaders)));
     groups
 }
 

@@ -7,7 +7,7 @@ use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
 use crate::scenario::{By, Change, Scenario, Scripted};
 use crate::sim::Action;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// Minimum time for which two runs must differ before that is reported. Random latencies alone make two elections end
 /// at slightly different times.
@@ -55,7 +55,7 @@ impl Comparison {
                 warnings::check_changes(&plain_first, &first.compare, &[&plain_first, &second])
             }
             Some(Ok(real_run)) if real_run.scenario_hash == RealRun::fingerprint(&first) => Vec::new(),
-            Some(Ok(_)) => vec![Phrase::RealOutdated.into()],
+            Some(Ok(_)) => vec![phrase::RealOutdated.into()],
             Some(Err(error)) => vec![error.clone()],
         };
 
@@ -120,8 +120,8 @@ impl Comparison {
         let mon_in_one_run =
             action.monitors().find(|mon| id_in(&self.first, *mon).is_none() || id_in(&self.second, *mon).is_none());
         let make_error = || match mon_in_one_run {
-            Some(mon) => Phrase::CompareOnlyInOne.with("mon", name_of(mon)),
-            None => Phrase::CompareNotInSecond.into(),
+            Some(mon) => phrase::CompareOnlyInOne.with("mon", name_of(mon)),
+            None => phrase::CompareNotInSecond.into(),
         };
 
         let mut mapped_action = action.clone();

@@ -3,7 +3,7 @@
 use super::{FaultKind, SearchSpec, SweepSpec};
 use crate::mon::{Time, named};
 use crate::scenario::{Scenario, parse};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Phrase, phrase};
 
 /// A scenario in which a peon is paused for 6 s, and the leader crashes later.
 const STALL_THEN_CRASH: &str = "\
@@ -17,7 +17,7 @@ at 30s kill 0
 /// stalls.
 pub fn shorter_lease(lang: Lang) -> (Scenario, SweepSpec) {
     let Ok(scenario) = parse(STALL_THEN_CRASH) else { unreachable!("the preset is valid") };
-    let scenario = Scenario { title: lang.text(Phrase::SweepPresetTitle).to_owned(), ..scenario };
+    let scenario = Scenario { title: lang.text(phrase::SweepPresetTitle).to_owned(), ..scenario };
     let until = Some(Time::from_ms(90_000));
     (scenario, SweepSpec { vary: vec!["mon_lease=2s,5s,10s".to_owned()], runs: 1_000, until })
 }
@@ -25,9 +25,9 @@ pub fn shorter_lease(lang: Lang) -> (Scenario, SweepSpec) {
 named! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum GoalPreset by label -> Phrase {
-        TwoLeaders => Phrase::FindTwoLeaders,
-        RepeatedElections => Phrase::FindRepeatedElections,
-        LeftOut => Phrase::FindLeftOut,
+        TwoLeaders => phrase::FindTwoLeaders,
+        RepeatedElections => phrase::FindRepeatedElections,
+        LeftOut => phrase::FindLeftOut,
     }
 }
 

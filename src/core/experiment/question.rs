@@ -7,7 +7,7 @@ use super::sweep::{Sweep, estimate_time_to_quorum};
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{By, Scenario, Scripted};
 use crate::sim::{Action, How, Share};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// An added fault occurs at a multiple of this interval.
 const FAULT_TIME_GRANULARITY: Span = Span::from_secs(10);
@@ -50,18 +50,18 @@ impl FaultQuestion {
 
         let make_question = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
         let crash = Action::Kill(vec![leader]);
-        let mut questions = vec![make_question(FaultQuestionKind::LeaderCrash, Phrase::AskLeaderCrash.into(), crash)];
+        let mut questions = vec![make_question(FaultQuestionKind::LeaderCrash, phrase::AskLeaderCrash.into(), crash)];
 
         if let Some(&peon) = members.iter().find(|mon| **mon != leader) {
             let cut = Action::Cut { from: leader, to: peon, both: true, how: How::Drop };
-            questions.push(make_question(FaultQuestionKind::BrokenLink, Phrase::AskBrokenLink.into(), cut));
+            questions.push(make_question(FaultQuestionKind::BrokenLink, phrase::AskBrokenLink.into(), cut));
         }
 
         let max_without_majority = world.monitor(leader).monmap.len() / 2;
         let crash_count = members.len().saturating_sub(max_without_majority);
         // A single crash would repeat the first question.
         if crash_count > 1 {
-            let text = Phrase::AskCrashes.with("n", crash_count as u64);
+            let text = phrase::AskCrashes.with("n", crash_count as u64);
             let crashes = Action::Kill(members[..crash_count].to_vec());
             questions.push(make_question(FaultQuestionKind::LostMajority, text, crashes));
         }

@@ -1,11 +1,10 @@
 //! Warns about settings in a sweep or comparison that may not have the effect that the user expects.
 
-use crate::mon::Options;
-use crate::mon::Strategy;
 use crate::mon::release::options::OPTIONS;
+use crate::mon::{Options, Strategy};
 use crate::scenario::{Change, Scenario, connectivity_caveat};
 use crate::sim::Action;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// Returns warnings about the `variants` produced by applying `changes` to `base`. A warning about one setting names it
 /// in the `option` argument.
@@ -44,7 +43,7 @@ fn override_warnings(scenario: &Scenario, changes: &[Change]) -> Vec<LocalizedTe
         for scripted in &timeline {
             if let Some(setting) = overridden_setting(change, &scripted.action) {
                 let action = scenario.action_line(scripted.at, &scripted.action);
-                warnings.push(Phrase::ExperimentOverridden.with("option", setting).with("action", action));
+                warnings.push(phrase::ExperimentOverridden.with("option", setting).with("action", action));
                 break;
             }
         }

@@ -8,7 +8,7 @@ use crate::scenario::format::text::{ends_with_statement, is_mistaken_statement, 
 use crate::scenario::limits::DOCUMENT_MAX;
 use crate::scenario::syntax::{DocError, Position};
 use crate::status_import::Outputs;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// Lines with these words are Ceph's commands, or its output that no parser needs.
 const CEPH_WORDS: [&str; 3] = ["ceph", "epoch", "monmap"];
@@ -29,12 +29,12 @@ pub(super) fn statement_error(text: &str, outputs: &Outputs, derived: Option<&Sc
         line = first_statement_line(&strip_formatting(text));
     }
     if let Some(line) = line.or_else(|| first_intended_statement(text, outputs, derived?)) {
-        return Some(error_at(line, Phrase::DocBesideStatus.with("line", u64::from(output_line))));
+        return Some(error_at(line, phrase::DocBesideStatus.with("line", u64::from(output_line))));
     }
 
     let used_lines = outputs.used_lines();
     let (line, _) = (1..).zip(text.lines()).find(|(number, line)| used_lines.contains(number) && has_suffix(line))?;
-    Some(error_at(line, Phrase::DocAfterStatus.into()))
+    Some(error_at(line, phrase::DocAfterStatus.into()))
 }
 
 /// Returns the first line that is a statement only in this context, such as `kill a` if a monitor has that name.
@@ -59,7 +59,7 @@ fn has_suffix(line: &str) -> bool {
 pub(super) fn ignored_lines_warning(text: &str, outputs: &Outputs) -> Option<LocalizedText> {
     let lines = unused_lines(text, outputs).filter(|(_, line)| resembles_statement(line));
     let numbers: Vec<usize> = lines.map(|(number, _)| number as usize).collect();
-    Some(Phrase::GivenBesideStatus.with("lines", line_ranges(&numbers)?))
+    Some(phrase::GivenBesideStatus.with("lines", line_ranges(&numbers)?))
 }
 
 /// Ceph indents its lines, or has punctuation in them that statements lack.

@@ -1,16 +1,17 @@
 //! Parses a single document: a scenario, or status output with any surrounding text.
 
-use super::beside_status;
 use super::exported_page::exported_scenario;
-use super::scenario_text::{self, ScenarioText, has_scenario_fields};
+use super::scenario_text::{ScenarioText, has_scenario_fields};
+use super::{beside_status, scenario_text};
 use crate::scenario::format::read::Reader;
 use crate::scenario::format::text::{has_valid_syntax, statement_keywords};
 use crate::scenario::syntax::{DocError, Position, Value, json};
-use crate::scenario::{self, Scenario, limits};
-use crate::status_import::listing::{self, hint};
-use crate::status_import::{self, Outputs, refusal, surroundings, whitespace};
+use crate::scenario::{Scenario, limits};
+use crate::status_import::listing::hint;
+use crate::status_import::{Outputs, listing, refusal, surroundings, whitespace};
 use crate::text::colors::strip_colors;
-use crate::text::{Phrase, keys};
+use crate::text::{keys, phrase};
+use crate::{scenario, status_import};
 
 /// The longest file that is read, in bytes.
 pub const FILE_MAX: usize = 64 << 20;
@@ -57,7 +58,7 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
     match parse_document(document) {
         Ok(parsed) => Ok(parsed.scenario),
         // The text is not Ceph's output either, and the scenario's error is the more specific one.
-        Err(error) if [Phrase::GivenNothing, Phrase::GivenEmpty].iter().any(|it| error.message.contains(*it)) => {
+        Err(error) if [phrase::GivenNothing, phrase::GivenEmpty].iter().any(|it| error.message.contains(*it)) => {
             without_quoting_keys(document, |text| ScenarioText::new(text).parse())
         }
         Err(error) => Err(error),
@@ -157,7 +158,7 @@ pub enum FoundScenario {
 /// use even if they yield no scenario.
 pub fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, DocError>, Outputs) {
     if document.len() > FILE_MAX {
-        return (refusal::reject(Phrase::GivenLong), Outputs::default());
+        return (refusal::reject(phrase::GivenLong), Outputs::default());
     }
     if let Ok(scenario) = scenario::parse(document) {
         return (Ok(FoundScenario::Written(scenario)), Outputs::default());
@@ -193,7 +194,7 @@ pub(super) fn strip_formatting(text: &str) -> String {
 /// Parses a document that has no status output. If it is not meant as a scenario, the error says what it seems to be.
 fn parse_written_scenario(document: &str, has_statements: bool) -> Result<Scenario, DocError> {
     if whitespace::normalize(document).trim().is_empty() {
-        return refusal::reject(Phrase::GivenEmpty);
+        return refusal::reject(phrase::GivenEmpty);
     }
 
     let scenario_error = match ScenarioText::new(document).parse() {
@@ -208,9 +209,9 @@ fn parse_written_scenario(document: &str, has_statements: bool) -> Result<Scenar
     let first_line = scenario::first_statement(document).unwrap_or_default();
     // Many single words resemble a keyword.
     let is_scenario = (first_line.contains(' ') && scenario_text::is_meant_as_statement(first_line, &scenario_error))
-        || (has_valid_syntax(first_line) && scenario_error.message.contains(Phrase::DocNeedsTime))
+        || (has_valid_syntax(first_line) && scenario_error.message.contains(phrase::DocNeedsTime))
         || (first_line.starts_with(['{', '`']) && has_scenario_fields(document));
-    if is_scenario && error.message.contains(Phrase::GivenNothing) { Err(scenario_error) } else { Err(error) }
+    if is_scenario && error.message.contains(phrase::GivenNothing) { Err(scenario_error) } else { Err(error) }
 }
 
 /// `status_error` says why the status output in `text` is unusable, if the reason is known.

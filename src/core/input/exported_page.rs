@@ -2,7 +2,7 @@
 
 use crate::scenario::links::page_options::percent_decode;
 use crate::scenario::syntax::{DocError, Position};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 /// The id of the `<script>` element that has the scenario.
 const CONTENT_ID: &str = "monscope-content";
@@ -127,16 +127,16 @@ impl Scanner {
 fn decode_content(version: &str, encoded: &str, is_complete: bool) -> Result<String, Phrase> {
     if version != VERSION {
         let is_later_version = version.parse::<u32>().is_ok_and(|number| number > 0);
-        return Err(if is_later_version { Phrase::ExportedLater } else { Phrase::ExportedDamaged });
+        return Err(if is_later_version { phrase::ExportedLater } else { phrase::ExportedDamaged });
     }
     if !is_complete {
-        return Err(Phrase::ExportedDamaged);
+        return Err(phrase::ExportedDamaged);
     }
 
     match percent_decode(encoded.trim(), false) {
-        Ok(text) if text.is_empty() => Err(Phrase::ExportedEmpty),
+        Ok(text) if text.is_empty() => Err(phrase::ExportedEmpty),
         Ok(text) => Ok(text),
-        Err(_) => Err(Phrase::ExportedDamaged),
+        Err(_) => Err(phrase::ExportedDamaged),
     }
 }
 

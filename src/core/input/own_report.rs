@@ -2,37 +2,38 @@
 
 use std::sync::LazyLock;
 
-use crate::text::{Lang, LocalizedText, PHRASE_TABLES, Phrase, TemplatePiece};
+use crate::text::{Lang, LocalizedText, Phrase, TemplatePiece, phrase};
 
 const MAX_SCANNED_LINE_BYTES: usize = 1_000;
 /// Minimum number of bytes of a template's literal text that a wrapped line or a finding's title must match.
 const MIN_LITERAL_BYTES: usize = 14;
-/// The names of the phrase tables that contain the titles of findings.
-const TITLE_TABLES: [&str; 6] = ["findings", "errors", "history", "peers", "diagnosis", "steps"];
+/// The names of the phrase tables that contain the titles of findings. They are in the core, not the
+/// diagnosis, because the scenario parser also skips a code block that quotes a finding.
+pub const TITLE_TABLES: [&str; 6] = ["findings", "errors", "history", "peers", "diagnosis", "steps"];
 
 /// Patterns for the first line of a report or finding, in each language. Each pattern lists the literal parts of a
 /// message template.
 static FIRST_LINE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let plain_phrases = [
-        Phrase::SummaryLogged,
-        Phrase::SummaryClusterLog,
-        Phrase::SummaryUnlisted,
-        Phrase::SummaryLoggedUnlisted,
-        Phrase::SummaryUnstable,
-        Phrase::SummaryLost,
-        Phrase::SummaryMinority,
-        Phrase::DiagnosisUnsaid,
-        Phrase::SummaryConflict,
+        phrase::SummaryLogged,
+        phrase::SummaryClusterLog,
+        phrase::SummaryUnlisted,
+        phrase::SummaryLoggedUnlisted,
+        phrase::SummaryUnstable,
+        phrase::SummaryLost,
+        phrase::SummaryMinority,
+        phrase::DiagnosisUnsaid,
+        phrase::SummaryConflict,
     ];
 
     // Include the member count, because `Quorum:` alone also occurs in other text.
-    let quorum_line = Phrase::SummaryQuorum.with("quorum", Phrase::SummaryCount);
-    let evidence_line = Phrase::verbatim("{label}  {file}:{line}").with("label", Phrase::ReportEvidence);
+    let quorum_line = phrase::SummaryQuorum.with("quorum", phrase::SummaryCount);
+    let evidence_line = Phrase::verbatim("{label}  {file}:{line}").with("label", phrase::ReportEvidence);
     let heading_for = |severity: Phrase| Phrase::verbatim("### {label}: ").with("label", severity);
     // Start the pattern with the literal `mon.`, so that unrelated lines are rejected quickly.
-    let outage_line = Phrase::SummaryOutage.with("mons", Phrase::verbatim("mon.{name}"));
+    let outage_line = phrase::SummaryOutage.with("mons", Phrase::verbatim("mon.{name}"));
     let composed_phrases =
-        [quorum_line, outage_line, evidence_line, heading_for(Phrase::ReportError), heading_for(Phrase::ReportWarning)];
+        [quorum_line, outage_line, evidence_line, heading_for(phrase::ReportError), heading_for(phrase::ReportWarning)];
 
     let headlines: Vec<LocalizedText> =
         plain_phrases.into_iter().map(LocalizedText::from).chain(composed_phrases).collect();
@@ -41,7 +42,7 @@ static FIRST_LINE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
 
 /// The severity prefixes, such as `error: `, in each language.
 static SEVERITY_LABELS: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let labels = [Phrase::ReportError, Phrase::ReportWarning, Phrase::ReportNote];
+    let labels = [phrase::ReportError, phrase::ReportWarning, phrase::ReportNote];
     Lang::ALL.iter().flat_map(|lang| labels.map(|label| format!("{}: ", lang.text(label)))).collect()
 });
 
@@ -49,8 +50,8 @@ static SEVERITY_LABELS: LazyLock<Vec<String>> = LazyLock::new(|| {
 /// print `error: `.
 static TITLE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let phrases =
-        PHRASE_TABLES.iter().filter(|(table, _)| TITLE_TABLES.contains(table)).flat_map(|(_, phrases)| *phrases);
-    let subjects = [Phrase::verbatim("mon.{name}"), Phrase::ReportRank, Phrase::ReportUnnamed];
+        phrase::TABLES.iter().filter(|(table, _)| TITLE_TABLES.contains(table)).flat_map(|(_, phrases)| *phrases);
+    let subjects = [Phrase::verbatim("mon.{name}"), phrase::ReportRank, phrase::ReportUnnamed];
 
     let mut patterns = Vec::new();
     for phrase in phrases {

@@ -16,7 +16,7 @@ use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::{Cursor, DocError, Node, Position, Value, json};
 use crate::scenario::{self, Scenario};
 use crate::status_import::Outputs;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// Maximum number of line ranges in the remark about skipped lines.
 const MAX_LISTED_RANGES: usize = 20;
@@ -62,7 +62,7 @@ impl ScenarioText {
 
         let mut scenario = scenario::parse(&self.text).map_err(|error| self.with_advice(error))?;
         if let Some(line) = self.first_unfenced_statement {
-            return Err(DocError::new(Position { line, column: 1 }, Phrase::DocUnfencedStatement));
+            return Err(DocError::new(Position { line, column: 1 }, phrase::DocUnfencedStatement));
         }
 
         scenario.import_remarks.extend(skipped_lines_remark(&self.skipped_lines));
@@ -134,7 +134,7 @@ impl ScenarioText {
                 continue;
             }
 
-            let phrase = if is_marked_statement(line) { Phrase::DocBesideJson } else { Phrase::DocNotJson };
+            let phrase = if is_marked_statement(line) { phrase::DocBesideJson } else { phrase::DocNotJson };
             self.stray_line_error = Some(DocError::new(Position { line: number, column: 1 }, phrase));
             return;
         }
@@ -143,22 +143,22 @@ impl ScenarioText {
     /// Says how to set the scenario apart, if the error is in a line that may be the text around it.
     fn with_advice(&self, error: DocError) -> DocError {
         if let Some(line) = self.first_skipped_statement
-            && error.message.contains(Phrase::DocMissing)
+            && error.message.contains(phrase::DocMissing)
             && !self.is_fenced_scenario()
         {
-            let message = Phrase::DocOutsideFence.with("what", error.message.clone());
+            let message = phrase::DocOutsideFence.with("what", error.message.clone());
             return DocError::new(Position { line: line as u32, column: 1 }, message);
         }
 
         let line = (error.line as usize).checked_sub(1).and_then(|index| self.text.lines().nth(index));
         let Some(line) = line.map(str::trim) else { return error };
         let is_json = self.text.trim_start().starts_with('{');
-        if is_json || error.message.contains(Phrase::DocMissing) || is_meant_as_statement(line, &error) {
+        if is_json || error.message.contains(phrase::DocMissing) || is_meant_as_statement(line, &error) {
             return error;
         }
         let position = Position { line: error.line, column: error.column };
         let is_doubtful = self.doubtful_lines.iter().any(|lines| lines.contains(&(error.line as usize)));
-        let advice = if is_doubtful { Phrase::DocOtherFence } else { Phrase::DocCopyOnly };
+        let advice = if is_doubtful { phrase::DocOtherFence } else { phrase::DocCopyOnly };
         DocError::new(position, advice.with("what", error.message.clone()))
     }
 }
@@ -431,7 +431,7 @@ pub(super) fn has_scenario_fields(json: &str) -> bool {
 }
 
 fn skipped_lines_remark(skipped_lines: &[usize]) -> Option<LocalizedText> {
-    let phrase = if skipped_lines.len() == 1 { Phrase::GivenOutsideLine } else { Phrase::GivenOutsideLines };
+    let phrase = if skipped_lines.len() == 1 { phrase::GivenOutsideLine } else { phrase::GivenOutsideLines };
     Some(phrase.with("lines", line_ranges(skipped_lines)?))
 }
 

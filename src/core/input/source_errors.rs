@@ -10,7 +10,7 @@ use crate::scenario;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::{DocError, Value, json};
-use crate::text::{LocalizedText, Phrase, passwords};
+use crate::text::{LocalizedText, passwords, phrase};
 
 pub struct SourceError {
     pub error: DocError,
@@ -29,7 +29,7 @@ pub fn source_errors(text: &str, first_error: DocError) -> Vec<SourceError> {
     let scenario_text = ScenarioText::new(text);
 
     let is_beside_status =
-        [Phrase::DocBesideStatus, Phrase::DocAfterStatus].iter().any(|phrase| first_error.message.contains(*phrase));
+        [phrase::DocBesideStatus, phrase::DocAfterStatus].iter().any(|phrase| first_error.message.contains(*phrase));
     let errors = if is_beside_status {
         vec![first_error]
     } else if scenario_text.parse().is_err_and(|error| error == first_error)

@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::Scenario;
 use crate::scenario::syntax::parse_time;
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Phrase, phrase};
 
 /// The display text of one possible answer, and the monitor or time range that it refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub struct AnswerLabel {
 }
 
 fn format_range((from, to): (Span, Span), lang: Lang) -> String {
-    Phrase::AnswerRange.with("from", format_seconds(from)).with("to", format_seconds(to)).text(lang)
+    phrase::AnswerRange.with("from", format_seconds(from)).with("to", format_seconds(to)).text(lang)
 }
 
 /// Rounds to the nearest tenth of a second, and omits a decimal of zero.
@@ -45,7 +45,7 @@ pub fn answer_labels(scenario: &Scenario, question_index: usize, lang: Lang) -> 
         } else if let Some(mon) = monitor {
             format!("mon.{}", scenario.monitors[mon.index()].name)
         } else if answer.text == "none" {
-            lang.text(Phrase::AnswerNoLeader).to_owned()
+            lang.text(phrase::AnswerNoLeader).to_owned()
         } else {
             answer.text.clone()
         };
@@ -57,7 +57,7 @@ pub fn answer_labels(scenario: &Scenario, question_index: usize, lang: Lang) -> 
 /// Prefixes an answer with the letter of the choice at `index`, by which a class votes.
 pub fn with_letter(index: Option<usize>, answer: &str, lang: Lang) -> String {
     let Some(letter) = index.and_then(|index| ('A'..='Z').nth(index)) else { return answer.to_owned() };
-    Phrase::AnswerLettered.with("letter", letter.to_string()).with("answer", answer).text(lang)
+    phrase::AnswerLettered.with("letter", letter.to_string()).with("answer", answer).text(lang)
 }
 
 /// Finds a monitor by its starting rank or its name.
@@ -146,11 +146,11 @@ impl<'a> LabeledQuestion<'a> {
     fn summary(&self, chosen_answer: Option<usize>) -> String {
         let correct_labels = self.correct_labels();
         let phrase = match chosen_answer {
-            Some(answer) if self.is_correct(answer) => Phrase::VerdictCorrect,
-            Some(_) if correct_labels.is_empty() => Phrase::VerdictUngraded,
-            Some(_) => Phrase::VerdictIncorrect,
-            None if correct_labels.is_empty() => Phrase::QuestionWatch,
-            None => Phrase::VerdictRevealed,
+            Some(answer) if self.is_correct(answer) => phrase::VerdictCorrect,
+            Some(_) if correct_labels.is_empty() => phrase::VerdictUngraded,
+            Some(_) => phrase::VerdictIncorrect,
+            None if correct_labels.is_empty() => phrase::QuestionWatch,
+            None => phrase::VerdictRevealed,
         };
         let chosen_label = chosen_answer.map_or("", |answer| &self.labels[answer].text);
         phrase.with("answer", chosen_label).with("right", correct_labels).text(self.lang)
@@ -172,9 +172,9 @@ impl<'a> LabeledQuestion<'a> {
             let sharing_answers = self.answers_where(shares_explanation);
             let are_all_wrong = is_graded && !sharing_answers.iter().any(|answer| self.is_correct(*answer));
             let (phrase, separator) = if are_all_wrong {
-                (Phrase::VerdictWrongExplanation, Phrase::AnswerAlternative)
+                (phrase::VerdictWrongExplanation, phrase::AnswerAlternative)
             } else {
-                (Phrase::VerdictExplanation, Phrase::AnswerSeparator)
+                (phrase::VerdictExplanation, phrase::AnswerSeparator)
             };
             let labels = self.join_labels(&sharing_answers, separator);
             explanations.push(phrase.with("answers", labels).with("because", text).text(self.lang));
@@ -184,7 +184,7 @@ impl<'a> LabeledQuestion<'a> {
 
     fn correct_labels(&self) -> String {
         let correct_answers = self.answers_where(|answer| self.is_correct(answer));
-        self.join_labels(&correct_answers, Phrase::AnswerAlternative)
+        self.join_labels(&correct_answers, phrase::AnswerAlternative)
     }
 
     fn answers_where(&self, predicate: impl Fn(usize) -> bool) -> Vec<usize> {

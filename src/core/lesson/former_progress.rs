@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::LessonPath;
 use super::progress::text_occurrence;
 use crate::scenario::{Question, Scenario};
-use crate::text::{Lang, Phrase, stable_hash};
+use crate::text::{Lang, phrase, stable_hash};
 
 /// The old texts of the built-in questions, as lines of `LESSON ID TEXT`. Earlier releases used these texts as storage
 /// keys, so do not update the file when you reword a question.
@@ -88,7 +88,7 @@ fn lesson_key(scenario: &Scenario, path: Option<&LessonPath>) -> String {
 
 /// Every lesson that starts as a run in Sandbox has the same title.
 fn has_own_title(scenario: &Scenario) -> bool {
-    !scenario.title.is_empty() && scenario.title != Lang::En.text(Phrase::NavSandboxTitle)
+    !scenario.title.is_empty() && scenario.title != Lang::En.text(phrase::NavSandboxTitle)
 }
 
 /// Returns the texts under which earlier releases stored the guess for a built-in question.

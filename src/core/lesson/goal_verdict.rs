@@ -6,7 +6,7 @@ use crate::mon::Time;
 use crate::player::culprit::describe_culprit;
 use crate::player::{ExpectationStatus, Player};
 use crate::scenario::{Expect, Scenario};
-use crate::text::{Lang, LocalizedText, Phrase};
+use crate::text::{Lang, LocalizedText, Phrase, phrase};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GoalVerdict {
@@ -23,7 +23,7 @@ impl GoalVerdict {
         let player = play_to_goal(scenario, max_steps);
         let rows = player.expectations().rows();
         if rows.iter().any(|(_, status)| *status == ExpectationStatus::Pending) {
-            return Some(Self { is_met: None, reason: lang.owned(Phrase::GoalTooLong) });
+            return Some(Self { is_met: None, reason: lang.owned(phrase::GoalTooLong) });
         }
 
         let failure = rows.iter().find(|(_, status)| *status == ExpectationStatus::Failed);
@@ -37,24 +37,24 @@ impl GoalVerdict {
 
     /// Returns the heading and the reason as one line.
     pub fn line(&self, lang: Lang) -> String {
-        Phrase::GoalLine.with("verdict", self.heading()).with("reason", &self.reason).text(lang)
+        phrase::GoalLine.with("verdict", self.heading()).with("reason", &self.reason).text(lang)
     }
 
     pub const fn heading(&self) -> Phrase {
         match self.is_met {
-            Some(true) => Phrase::GoalMet,
-            Some(false) => Phrase::GoalNotMet,
-            None => Phrase::GoalUnchecked,
+            Some(true) => phrase::GoalMet,
+            Some(false) => phrase::GoalNotMet,
+            None => phrase::GoalUnchecked,
         }
     }
 }
 
 fn explain_success(scenario: &Scenario, at: Time) -> LocalizedText {
     if scenario.expects == [acceptance(at)] {
-        return Phrase::GoalAccepted.into();
+        return phrase::GoalAccepted.into();
     }
     let goals: Vec<String> = scenario.expects.iter().map(|expect| goal_text(scenario, expect)).collect();
-    Phrase::GoalReached.with("goal", goals.join("; "))
+    phrase::GoalReached.with("goal", goals.join("; "))
 }
 
 /// A broken rule comes first, because reaching the goal would not have solved the task.
@@ -64,11 +64,11 @@ fn explain_failure(expect: &Expect, at: Time, player: &Player) -> LocalizedText 
         return explain_broken_rule(comment, scenario);
     }
     if *expect == rejection(at) {
-        return Phrase::GoalRejected.into();
+        return phrase::GoalRejected.into();
     }
 
     let actual = describe_culprit(&expect.conditions, expect.never, player);
-    Phrase::GoalMissed.with("goal", goal_text(scenario, expect)).with("actual", actual)
+    phrase::GoalMissed.with("goal", goal_text(scenario, expect)).with("actual", actual)
 }
 
 /// Rewords the English message that the student got, for the teacher and in any language.
@@ -78,21 +78,21 @@ fn explain_broken_rule(comment: &str, scenario: &Scenario) -> LocalizedText {
         comment.strip_circumfix(before.as_str(), after.as_str())
     };
 
-    if let Some(english_label) = value_in(Phrase::TaskForbidden, "action") {
+    if let Some(english_label) = value_in(phrase::TaskForbidden, "action") {
         let mut labels = scenario.script.iter().map(|entry| action_label(&entry.action));
         if let Some(label) = labels.find(|label| Lang::En.text(*label) == english_label) {
-            return Phrase::GoalForbidden.with("action", label);
+            return phrase::GoalForbidden.with("action", label);
         }
     }
-    if let Some(limit) = value_in(Phrase::TaskOverLimit, "limit") {
-        return Phrase::GoalOverLimit.with("limit", limit);
+    if let Some(limit) = value_in(phrase::TaskOverLimit, "limit") {
+        return phrase::GoalOverLimit.with("limit", limit);
     }
-    if let Some(action) = value_in(Phrase::TaskRequired, "action") {
-        return Phrase::GoalRequired.with("action", action);
+    if let Some(action) = value_in(phrase::TaskRequired, "action") {
+        return phrase::GoalRequired.with("action", action);
     }
-    for phrase in [Phrase::TaskNoAction, Phrase::TaskSolvesItself] {
+    for phrase in [phrase::TaskNoAction, phrase::TaskSolvesItself] {
         if Lang::En.text(phrase) == comment {
-            return Phrase::GoalWithoutAction.into();
+            return phrase::GoalWithoutAction.into();
         }
     }
     Phrase::verbatim("{comment}").with("comment", comment)

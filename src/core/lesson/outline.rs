@@ -6,7 +6,7 @@ use super::{LessonPath, Progress};
 use crate::mon::Time;
 use crate::scenario::Scenario;
 use crate::scenario::gallery::{Entry, GALLERY, Group, find, matches_query};
-use crate::text::{Lang, LocalizedText, Phrase, parse_catalog};
+use crate::text::{Lang, LocalizedText, Phrase, parse_catalog, phrase};
 
 /// The latest simulated time of a lesson's thumbnail, which limits the cost of rendering it.
 const MAX_THUMBNAIL_TIME: Time = Time::from_ms(60_000);
@@ -18,24 +18,24 @@ const THUMBNAIL_OVERRIDES_MS: [(&str, u64); 4] =
 /// The topics in display order, as (id in `topics.txt`, heading). The first is the fallback for lessons without a
 /// topic.
 const TOPICS: [(&str, Phrase); 10] = [
-    ("", Phrase::CourseTitle),
-    ("first-steps", Phrase::GalleryFirstSteps),
-    ("rejoining", Phrase::LearnRejoining),
-    ("rules", Phrase::LearnRules),
-    ("failures", Phrase::GalleryFailures),
-    ("networks", Phrase::GalleryNetworks),
-    ("strategies", Phrase::GalleryStrategies),
-    ("membership", Phrase::GalleryMembership),
-    ("clocks-and-clients", Phrase::LearnClocks),
-    ("edge-cases", Phrase::GalleryRare),
+    ("", phrase::CourseTitle),
+    ("first-steps", phrase::GalleryFirstSteps),
+    ("rejoining", phrase::LearnRejoining),
+    ("rules", phrase::LearnRules),
+    ("failures", phrase::GalleryFailures),
+    ("networks", phrase::GalleryNetworks),
+    ("strategies", phrase::GalleryStrategies),
+    ("membership", phrase::GalleryMembership),
+    ("clocks-and-clients", phrase::LearnClocks),
+    ("edge-cases", phrase::GalleryRare),
 ];
 
 /// Returns the heading under which a story is listed. For most stories, this is the title of their gallery group.
 fn story_topic(story: &Entry) -> Phrase {
     match story.slug {
-        "sync" | "quorum-exit-enter" | "exit-vs-kill" | "latecomer" => Phrase::LearnRejoining,
-        "clock-skew" => Phrase::LearnClocks,
-        _ if story.rule().is_some() => Phrase::LearnRules,
+        "sync" | "quorum-exit-enter" | "exit-vs-kill" | "latecomer" => phrase::LearnRejoining,
+        "clock-skew" => phrase::LearnClocks,
+        _ if story.rule().is_some() => phrase::LearnRules,
         _ => Group::title(story.group),
     }
 }
@@ -105,7 +105,7 @@ impl LearnEntry {
 
             let mut entries: Vec<Self> = topic_lessons.cloned().map(Self::Lesson).collect();
             entries.extend(topic_stories.map(Self::Story));
-            if topic == Phrase::GalleryFirstSteps {
+            if topic == phrase::GalleryFirstSteps {
                 entries.push(Self::Exercise);
             }
 
@@ -139,7 +139,7 @@ impl LearnEntry {
         match self {
             Self::Lesson(lesson) => &lesson.summary,
             Self::Story(story) => lang.translate_built_in(story.summary),
-            Self::Exercise => lang.text(Phrase::PracticeSummary),
+            Self::Exercise => lang.text(phrase::PracticeSummary),
             Self::Exported { .. } => "",
         }
     }
@@ -147,12 +147,12 @@ impl LearnEntry {
     /// Returns the entry's label, such as "Lesson 3" or "Story".
     pub fn kind_label(&self) -> LocalizedText {
         match self {
-            Self::Lesson(lesson) => Phrase::LearnLesson.with("n", lesson.number),
-            Self::Story(_) => Phrase::StoryTitle.into(),
-            Self::Exercise => Phrase::PracticeTitle.into(),
-            Self::Exported { scenario, .. } if !scenario.questions.is_empty() => Phrase::LearnOwnLesson.into(),
-            Self::Exported { scenario, .. } if scenario.has_steps() => Phrase::StoryTitle.into(),
-            Self::Exported { .. } => Phrase::LearnOwnRun.into(),
+            Self::Lesson(lesson) => phrase::LearnLesson.with("n", lesson.number),
+            Self::Story(_) => phrase::StoryTitle.into(),
+            Self::Exercise => phrase::PracticeTitle.into(),
+            Self::Exported { scenario, .. } if !scenario.questions.is_empty() => phrase::LearnOwnLesson.into(),
+            Self::Exported { scenario, .. } if scenario.has_steps() => phrase::StoryTitle.into(),
+            Self::Exported { .. } => phrase::LearnOwnRun.into(),
         }
     }
 
@@ -204,7 +204,7 @@ impl LearnEntry {
         match self {
             Self::Story(story) => story.matches_query(query, lang),
             Self::Exercise => {
-                let phrases = [Phrase::PracticeExercise, Phrase::PracticeTitle, Phrase::PracticeSummary];
+                let phrases = [phrase::PracticeExercise, phrase::PracticeTitle, phrase::PracticeSummary];
                 matches_query(&phrases.map(|phrase| lang.text(phrase)).join(" "), query)
             }
             Self::Lesson(_) | Self::Exported { .. } => {
@@ -254,9 +254,9 @@ mod tests {
     #[test]
     fn a_lesson_is_found_with_or_without_a_topic() {
         for (topics, heading, summary) in [
-            ("quiz.topic = networks\r\nquiz.en = A = B", Phrase::GalleryNetworks, "A = B"),
-            ("quiz.topic = other", Phrase::CourseTitle, ""),
-            ("<!doctype html>", Phrase::CourseTitle, ""),
+            ("quiz.topic = networks\r\nquiz.en = A = B", phrase::GalleryNetworks, "A = B"),
+            ("quiz.topic = other", phrase::CourseTitle, ""),
+            ("<!doctype html>", phrase::CourseTitle, ""),
         ] {
             let sections = LearnEntry::by_topic(&lessons(topics), "zebra", Lang::En);
             assert_eq!((sections.len(), sections[0].0, sections[0].1[0].summary(Lang::En)), (1, heading, summary));

@@ -11,7 +11,7 @@ use super::steps::build_steps;
 use super::{Lesson, LessonPath};
 use crate::mon::Time;
 use crate::scenario::{By, Overlays, Scenario};
-use crate::text::{LocalizedText, Phrase, stable_hash};
+use crate::text::{LocalizedText, phrase, stable_hash};
 
 /// The kinds of record about a question.
 const GUESS: &str = "guess";
@@ -155,10 +155,10 @@ impl Progress {
 
         let mut scores = Vec::new();
         if guess_count > 0 {
-            scores.push(Phrase::CourseScore.with("right", correct_count as u64).with("all", question_count as u64));
+            scores.push(phrase::CourseScore.with("right", correct_count as u64).with("all", question_count as u64));
         }
         if task_count > 0 && is_started {
-            scores.push(Phrase::LearnTasks.with("n", solved_count as u64).with("all", task_count as u64));
+            scores.push(phrase::LearnTasks.with("n", solved_count as u64).with("all", task_count as u64));
         }
         scores
     }

@@ -5,7 +5,7 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::scenario::{By, Question, Scripted, action_name, action_phrases};
 use crate::sim::Action;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 /// Maximum simulated time that `skip_ahead` advances. Long enough for a leader failover.
 const MAX_SKIP_DURATION: Span = Span::from_secs(30);
@@ -89,9 +89,9 @@ impl TaskAttempt {
     pub(super) fn watch_goal(&mut self, player: &mut Player) {
         let goal = self.goal(player).to_owned();
         self.goal_error = match player.add_breakpoint(&goal) {
-            Ok(()) if self.solves_itself(player, Time::ZERO) => Some(Phrase::TaskSolvesItself.into()),
+            Ok(()) if self.solves_itself(player, Time::ZERO) => Some(phrase::TaskSolvesItself.into()),
             Ok(()) => None,
-            Err(error) => Some(Phrase::TaskBadGoal.with("error", error.message.clone())),
+            Err(error) => Some(phrase::TaskBadGoal.with("error", error.message.clone())),
         };
     }
 
@@ -120,7 +120,7 @@ impl TaskAttempt {
         }
 
         if self.solves_itself(player, player.now()) {
-            self.goal_error = Some(Phrase::TaskNoAction.into());
+            self.goal_error = Some(phrase::TaskNoAction.into());
             return false;
         }
 
@@ -178,20 +178,20 @@ impl TaskAttempt {
         let user_actions: Vec<&Action> = played_entries.map(|scripted| &scripted.action).collect();
 
         if let Some(action) = user_actions.iter().find(|action| !rules.allows(action_name(action))) {
-            return Some(Phrase::TaskForbidden.with("action", action_label(action)));
+            return Some(phrase::TaskForbidden.with("action", action_label(action)));
         }
 
         if let Some(limit) = rules.limit
             && user_actions.len() > limit as usize
         {
-            return Some(Phrase::TaskOverLimit.with("limit", u64::from(limit)));
+            return Some(phrase::TaskOverLimit.with("limit", u64::from(limit)));
         }
 
         if !self.is_at_goal(player) {
             return None;
         }
         if user_actions.is_empty() {
-            return Some(Phrase::TaskNoAction.into());
+            return Some(phrase::TaskNoAction.into());
         }
         self.find_missing_action(player)
     }
@@ -203,14 +203,14 @@ impl TaskAttempt {
         let is_applied =
             |action: &Action| user_actions(player).any(|entry| entry.at <= player.now() && entry.action == *action);
         let missing_action = rules.require.iter().find(|action| !is_applied(action))?;
-        Some(Phrase::TaskRequired.with("action", scenario.named_action_text(missing_action)))
+        Some(phrase::TaskRequired.with("action", scenario.named_action_text(missing_action)))
     }
 }
 
 pub(super) fn action_label(action: &Action) -> Phrase {
     let [.., menu_label] = action_phrases(action);
     // The menu label of a one-way cut needs monitor names, so use the generic label instead.
-    if menu_label == Phrase::MenuCutTo { Phrase::ToolCut } else { menu_label }
+    if menu_label == phrase::MenuCutTo { phrase::ToolCut } else { menu_label }
 }
 
 /// Fast-forwards the player, and returns whether it stopped at a breakpoint such as the task's goal.

@@ -9,7 +9,7 @@ use crate::scenario::mistakes::AuthorMistake;
 use crate::scenario::mistakes::positions::{field_position, items_by_time, list_items};
 use crate::scenario::syntax::Value;
 use crate::scenario::{Question, Scenario};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Phrase, phrase};
 
 pub(super) fn check(scenario: &Scenario, tree: &Value) -> Vec<AuthorMistake> {
     let mut mistakes = Vec::new();
@@ -43,7 +43,7 @@ fn check_goal(question: &Question, item: &Value, scenario: &Scenario) -> Option<
 
     let correction = format!("kind task {} {}*", quote(&question.prompt), quote(&goal));
     let renamed_answers = question.answers.iter().map(|answer| (answer.text.clone(), goal.clone())).collect();
-    let message = Phrase::MistakeGoalAsChoice.with("goal", quote(&goal));
+    let message = phrase::MistakeGoalAsChoice.with("goal", quote(&goal));
     Some(AuthorMistake::error(field_position(item, "question"), message).with_correction(correction, renamed_answers))
 }
 
@@ -52,7 +52,7 @@ fn find_misleading_answer(scenario: &Scenario, question_index: usize) -> Option<
     let texts = answer_texts(scenario, question_index);
     let mut seen = BTreeSet::new();
     if let Some(index) = texts.iter().position(|text| !seen.insert(text)) {
-        return Some((index, Phrase::MistakeDuplicateAnswer));
+        return Some((index, phrase::MistakeDuplicateAnswer));
     }
 
     let labels = answer_labels(scenario, question_index, Lang::En);
@@ -60,5 +60,5 @@ fn find_misleading_answer(scenario: &Scenario, question_index: usize) -> Option<
         return None;
     }
     let index = texts.iter().position(|text| matches!(text.as_bytes(), [b'a'..=b'z']))?;
-    Some((index, Phrase::MistakeLetterAnswer))
+    Some((index, phrase::MistakeLetterAnswer))
 }

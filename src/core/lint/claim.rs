@@ -5,7 +5,7 @@ use crate::player::Player;
 use crate::player::culprit::{describe_culprit, seconds};
 use crate::scenario::syntax::DocError;
 use crate::scenario::{Condition, Scenario, read_conditions};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// The conditions of `data-expect`, or of an `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,7 +30,7 @@ impl Claim {
 
     /// Says what the cluster is doing instead.
     pub(crate) fn refutation(&self, player: &Player) -> LocalizedText {
-        Phrase::ClaimFalse
+        phrase::ClaimFalse
             .with("claim", self.text.as_str())
             .with("time", seconds(player.now().since(Time::ZERO)))
             .with("actual", describe_culprit(&self.conditions, self.is_negated, player))

@@ -7,7 +7,7 @@ use crate::scenario::mistakes::positions::items_by_time;
 use crate::scenario::mistakes::{AuthorMistake, Severity};
 use crate::scenario::syntax::{Position, Value};
 use crate::scenario::{Expect, Scenario, When};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 /// The most `expect` lines whose failure is explained. Each explanation replays a part of the run.
 const MAX_EXPLAINED_FAILURES: usize = 50;
@@ -79,7 +79,7 @@ impl ExpectationCheck {
             let deadline = expect.when.time();
             let quote_line = |phrase: Phrase| phrase.with("expect", scenario.named_expect_line(expect));
             if expectations.is_misleading(index) {
-                let message = quote_line(Phrase::MistakeMetBeforeFault).with("at", deadline.to_string());
+                let message = quote_line(phrase::MistakeMetBeforeFault).with("at", deadline.to_string());
                 mistakes.push(AuthorMistake::error(at, message));
             }
             if !self.checks_claims {
@@ -87,15 +87,15 @@ impl ExpectationCheck {
             }
 
             if *status == ExpectationStatus::Void {
-                mistakes.push(AuthorMistake::warning(at, quote_line(Phrase::CliExpectVoid)));
+                mistakes.push(AuthorMistake::warning(at, quote_line(phrase::CliExpectVoid)));
             } else if *status == ExpectationStatus::Pending || limit_reached_at.is_some_and(|at| at <= deadline) {
-                mistakes.push(AuthorMistake::new(Severity::Unchecked, at, Phrase::ClaimUnchecked));
+                mistakes.push(AuthorMistake::new(Severity::Unchecked, at, phrase::ClaimUnchecked));
             } else if *status == ExpectationStatus::Failed {
                 failure_count += 1;
                 let message = if failure_count <= MAX_EXPLAINED_FAILURES {
                     self.explain_failure(index, expect)
                 } else {
-                    quote_line(Phrase::CliExpectFailed)
+                    quote_line(phrase::CliExpectFailed)
                 };
                 mistakes.push(AuthorMistake::new(Severity::FalseClaim, at, message));
             }

@@ -10,7 +10,7 @@ use crate::scenario::mistakes::positions::{items_by_time, list_items};
 use crate::scenario::mistakes::{AuthorMistake, check_conditions};
 use crate::scenario::syntax::{Position, Value};
 use crate::scenario::{Question, Scenario, action_name};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// Plays each task without any action by the student.
 pub(super) struct TaskChecks {
@@ -53,11 +53,11 @@ impl TaskChecks {
 
         match outcome {
             IdleOutcome::MetAtStart => {
-                let message = Phrase::MistakeGoalAtStart.with("at", task.at.to_string());
+                let message = phrase::MistakeGoalAtStart.with("at", task.at.to_string());
                 mistakes.push(AuthorMistake::error(*goal_position, message));
             }
             IdleOutcome::MetAt(at) => {
-                let message = Phrase::MistakeGoalByScript.with("at", at.round_up(Span::from_ms(1)).to_string());
+                let message = phrase::MistakeGoalByScript.with("at", at.round_up(Span::from_ms(1)).to_string());
                 mistakes.push(AuthorMistake::error(*goal_position, message));
             }
             IdleOutcome::NotMet => {}
@@ -75,7 +75,7 @@ fn check_goal(task: &Question, at: Position, scenario: &Scenario) -> Option<Auth
         Ok(goal) => check_conditions(goal.conditions(), at, scenario),
         // The author may not have meant a task at all.
         Err(error) if task.kind.is_none() && error.message.value("near").is_none() => {
-            Some(AuthorMistake::error(at, Phrase::MistakeImplicitTask.with("error", error.message.clone())))
+            Some(AuthorMistake::error(at, phrase::MistakeImplicitTask.with("error", error.message.clone())))
         }
         Err(error) => Some(AuthorMistake::error(at, error.message.clone())),
     }
@@ -85,14 +85,14 @@ fn check_goal(task: &Question, at: Position, scenario: &Scenario) -> Option<Auth
 fn check_rules(task: &Question, scenario: &Scenario) -> Option<LocalizedText> {
     let rules = &task.rules;
     if let Some(action) = rules.require.iter().find(|action| !rules.allows(action_name(action))) {
-        return Some(Phrase::MistakeRequiredForbidden.with("action", scenario.action_text(action)));
+        return Some(phrase::MistakeRequiredForbidden.with("action", scenario.action_text(action)));
     }
     if !rules.only.is_empty() && !rules.only.iter().any(|name| rules.allows(name)) {
-        return Some(Phrase::MistakeNothingAllowed.into());
+        return Some(phrase::MistakeNothingAllowed.into());
     }
 
     let is_first_occurrence = |index: &usize| !rules.require[..*index].contains(&rules.require[*index]);
     let required_count = (0..rules.require.len()).filter(is_first_occurrence).count();
     let is_over_limit = rules.limit.is_some_and(|limit| required_count > limit as usize);
-    is_over_limit.then(|| Phrase::MistakeLimitTooLow.with("count", required_count as u64))
+    is_over_limit.then(|| phrase::MistakeLimitTooLow.with("count", required_count as u64))
 }

@@ -7,7 +7,7 @@ use crate::mon::{Branch, MonId, Span, Time};
 use crate::scenario::syntax::{DocError, Position};
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
 use crate::sim::{Event, Property, Trace, World};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// The maximum number of breakpoints.
 const BREAKPOINTS_MAX: usize = 20;
@@ -56,7 +56,7 @@ impl Breakpoint {
         // A duration that was not flipped was written as an upper bound, which would hold from the start.
         let is_flipped = |keyword: &str| upper_bound_text.as_ref().is_some_and(|text| text.starts_with(keyword));
         if let Some(keyword) = conditions.iter().filter_map(duration_keyword).find(|keyword| !is_flipped(keyword)) {
-            return Err(DocError::new(Position::NOWHERE, Phrase::StopLonger.with("name", keyword)));
+            return Err(DocError::new(Position::NOWHERE, phrase::StopLonger.with("name", keyword)));
         }
 
         Ok(Self {
@@ -214,7 +214,7 @@ impl Player {
             return Ok(());
         }
         if stops.breakpoints.len() >= BREAKPOINTS_MAX {
-            return Err(DocError::new(Position::NOWHERE, Phrase::StopTooMany.with("most", BREAKPOINTS_MAX as u64)));
+            return Err(DocError::new(Position::NOWHERE, phrase::StopTooMany.with("most", BREAKPOINTS_MAX as u64)));
         }
 
         stops.breakpoints.push(breakpoint);

@@ -3,7 +3,7 @@
 use super::Player;
 use crate::mon::{MonId, Span};
 use crate::scenario::Condition;
-use crate::text::{Arg, LocalizedText, Phrase};
+use crate::text::{Arg, LocalizedText, phrase};
 
 /// Describes the state that the first failing condition tests or, if they are negated, the first that holds.
 pub(crate) fn describe_culprit(conditions: &[Condition], is_negated: bool, player: &Player) -> LocalizedText {
@@ -50,21 +50,21 @@ fn describe(condition: &Condition, player: &Player) -> Option<LocalizedText> {
         }
         Condition::BranchTaken(branch, _) => {
             let phrase =
-                if player.satisfies(condition) { Phrase::ClaimBranchTaken } else { Phrase::ClaimBranchNotTaken };
+                if player.satisfies(condition) { phrase::ClaimBranchTaken } else { phrase::ClaimBranchNotTaken };
             return Some(phrase.with("id", branch.id()));
         }
         _ => return None,
     };
-    Some(Phrase::ClaimValue.with("subject", subject).with("value", value))
+    Some(phrase::ClaimValue.with("subject", subject).with("value", value))
 }
 
 fn describe_quorum(player: &Player) -> LocalizedText {
     let world = player.world();
-    let Some(leader_id) = world.leader() else { return Phrase::ClaimNoLeader.into() };
+    let Some(leader_id) = world.leader() else { return phrase::ClaimNoLeader.into() };
 
     let leader = world.monitor(leader_id);
     let members: Vec<&str> = world.resolve_ranks(leader, leader.quorum).iter().map(|mon| name(player, mon)).collect();
-    let phrase = if world.serving().is_some() { Phrase::ClaimQuorum } else { Phrase::ClaimBlockedQuorum };
+    let phrase = if world.serving().is_some() { phrase::ClaimQuorum } else { phrase::ClaimBlockedQuorum };
     phrase.with("mon", name(player, leader.id)).with("members", members.join(" "))
 }
 

@@ -6,7 +6,7 @@ use crate::mon::release::options::OPTIONS;
 use crate::scenario::Scenario;
 use crate::scenario::limits::option_scale_and_range;
 use crate::scenario::syntax::Number;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// An option's name, the inclusive range of stored values that Ceph accepts, and those bounds as display text.
 type OptionRange = (&'static str, (u64, u64), [&'static str; 2]);
@@ -27,7 +27,7 @@ impl Scenario {
         let mut warnings = Vec::new();
         if self.tiebreaker.is_some() && self.strategy != Strategy::Connectivity {
             let strategy = self.strategy.name();
-            warnings.push(Phrase::CephRefusesStretch.with("strategy", strategy));
+            warnings.push(phrase::CephRefusesStretch.with("strategy", strategy));
         }
 
         for range in CEPH_OPTION_RANGES {
@@ -48,12 +48,12 @@ fn range_warning(range: &OptionRange, scenario: &Scenario) -> Option<LocalizedTe
     let (scale, _) = option_scale_and_range(option.unit);
     let value_text = Number::millionths(raw_value * u64::from(1_000_000 / scale)).to_string();
     let range_phrase = match (min_text, max_text) {
-        ("", _) => Phrase::CephBelow,
-        (_, "") => Phrase::CephAtLeast,
-        _ => Phrase::CephBetween,
+        ("", _) => phrase::CephBelow,
+        (_, "") => phrase::CephAtLeast,
+        _ => phrase::CephBetween,
     };
     let range_phrase = range_phrase.with("lowest", min_text).with("highest", max_text);
-    Some(Phrase::CephRefusesOption.with("value", value_text).with("name", name).with("range", range_phrase))
+    Some(phrase::CephRefusesOption.with("value", value_text).with("name", name).with("range", range_phrase))
 }
 
 #[cfg(test)]

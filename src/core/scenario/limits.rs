@@ -2,7 +2,7 @@
 
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::release::options::Unit;
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 /// The maximum size of a document, in bytes.
 pub const DOCUMENT_MAX: usize = 1 << 20;
@@ -51,7 +51,7 @@ pub const fn option_scale_and_range(unit: Unit) -> (u32, (u64, u64)) {
 }
 
 pub(crate) const fn describe_time_limit(limit_us: u64) -> Phrase {
-    if limit_us == LATENCY_MAX { Phrase::DocHour } else { Phrase::DocDays }
+    if limit_us == LATENCY_MAX { phrase::DocHour } else { phrase::DocDays }
 }
 /// The number of errors to collect before parsing stops.
 pub(crate) const ERRORS_MAX: usize = 100;

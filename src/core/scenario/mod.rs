@@ -37,9 +37,8 @@ pub(crate) use rank_order::rank_order;
 pub use release::{connectivity_caveat, release_note, rule_names, rules_off_notice};
 pub use variant::Change;
 
+use crate::text::phrase;
 use syntax::{Cursor, DocError, Node, Position, Value};
-
-use crate::text::Phrase;
 
 /// The maximum size of a saved run, in bytes. A saved run is larger than its source, because repeated actions are
 /// expanded and the user's actions are added.
@@ -53,12 +52,12 @@ pub const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
 fn detect_text_format(document: &str) -> Result<Option<&str>, DocError> {
     let is_saved_run = || ["\nengine ", "\"engine\""].iter().any(|marker| document.contains(marker));
     if document.len() > SAVED_MAX || (document.len() > limits::DOCUMENT_MAX && !is_saved_run()) {
-        return Err(DocError::new(Position::NOWHERE, Phrase::DocTooLong));
+        return Err(DocError::new(Position::NOWHERE, phrase::DocTooLong));
     }
 
     let document = document.strip_prefix('\u{feff}').unwrap_or(document);
     if first_statement(document).is_none() {
-        return Err(DocError::new(Position::NOWHERE, Phrase::DocEmpty));
+        return Err(DocError::new(Position::NOWHERE, phrase::DocEmpty));
     }
 
     let is_json = document.trim_start().starts_with('{');
@@ -80,7 +79,7 @@ pub fn parse_with(document: &str, read: format::read::Reader) -> Result<Scenario
     let value = syntax::json::parse_value(&mut cursor)?;
     cursor.skip_whitespace();
     if cursor.peek().is_some() {
-        return Err(DocError::expected(cursor.position, Phrase::DocAfterEnd, Phrase::DocItsEnd));
+        return Err(DocError::expected(cursor.position, phrase::DocAfterEnd, phrase::DocItsEnd));
     }
     read(check_version(&value)?)
 }
@@ -92,7 +91,7 @@ pub(crate) fn parse_value(value: &Value) -> Result<Scenario, DocError> {
 
 fn check_version(value: &Value) -> Result<&Value, DocError> {
     if Node::root(value).get("monscope").is_none() {
-        return Err(DocError::new(value.at, Phrase::DocNoVersion).with_path("monscope".to_owned()));
+        return Err(DocError::new(value.at, phrase::DocNoVersion).with_path("monscope".to_owned()));
     }
     Ok(value)
 }

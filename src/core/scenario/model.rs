@@ -10,7 +10,7 @@ use crate::mon::{
     named,
 };
 use crate::sim::{Action, BadAction, Cluster, MonSpec, Network, Starts};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// The version of the simulation's behavior, recorded in saved runs. Increment it when correct runs deliberately play
 /// differently, as with new timing or random numbers. Correcting a wrong result keeps it, and needs an upgrade note.
@@ -120,12 +120,12 @@ named! {
 impl From<BadAction> for LocalizedText {
     fn from(error: BadAction) -> Self {
         let (phrase, mon) = match error {
-            BadAction::Unknown(mon) => (Phrase::BadUnknown, mon),
-            BadAction::SelfLink(mon) => (Phrase::BadSelfLink, mon),
-            BadAction::Twice(mon) => (Phrase::BadTwice, mon),
-            BadAction::Range => return Phrase::BadRange.into(),
-            BadAction::Lossless => return Phrase::DocLossless.into(),
-            BadAction::Number => return Phrase::BadNumber.into(),
+            BadAction::Unknown(mon) => (phrase::BadUnknown, mon),
+            BadAction::SelfLink(mon) => (phrase::BadSelfLink, mon),
+            BadAction::Twice(mon) => (phrase::BadTwice, mon),
+            BadAction::Range => return phrase::BadRange.into(),
+            BadAction::Lossless => return phrase::DocLossless.into(),
+            BadAction::Number => return phrase::BadNumber.into(),
         };
         phrase.with("mon", u64::from(mon.0))
     }

@@ -6,7 +6,7 @@ use super::limits::ERRORS_MAX;
 use super::syntax::characters::split_lines;
 use super::syntax::{DocError, Position, Value};
 use super::{Scenario, detect_text_format, format};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// The limit on the total bytes parsed across all passes. A pass finds the invalid values of one list.
 const MAX_REPARSED_BYTES: usize = 2 << 20;
@@ -67,7 +67,7 @@ impl PartialParse {
                 Err(error) => error,
             };
 
-            if error.message == Phrase::DocMissing.with("name", "monitors") {
+            if error.message == phrase::DocMissing.with("name", "monitors") {
                 // If there is a `monitors` line, it was skipped and reported as invalid, so don't also report it as
                 // missing.
                 let has_monitors_line =
@@ -91,7 +91,7 @@ impl PartialParse {
                 break;
             }
         }
-        Err(DocError::new(Position::NOWHERE, Phrase::DocTooManyErrors))
+        Err(DocError::new(Position::NOWHERE, phrase::DocTooManyErrors))
     }
 
     /// Adds the first error of each line, and skips that line from now on.

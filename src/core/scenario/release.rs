@@ -2,34 +2,34 @@
 
 use super::Scenario;
 use crate::mon::{Edition, Release, RulesOff};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 /// Returns a caveat if some versions of `release` have bugs in the `connectivity` strategy, which are not simulated.
 pub fn connectivity_caveat(release: Release) -> Option<Phrase> {
-    (release < Release::TENTACLE).then_some(Phrase::CaveatConnectivity)
+    (release < Release::TENTACLE).then_some(phrase::CaveatConnectivity)
 }
 
 /// Lists the names of the rules.
 pub fn rule_names(rules: RulesOff) -> LocalizedText {
-    let names: Vec<LocalizedText> = rules.iter().map(|rule| Phrase::RuleName.with("rule", rule.name())).collect();
-    LocalizedText::list(names.into_iter(), Phrase::ListAnd)
+    let names: Vec<LocalizedText> = rules.iter().map(|rule| phrase::RuleName.with("rule", rule.name())).collect();
+    LocalizedText::list(names.into_iter(), phrase::ListAnd)
 }
 
 /// Says that the simulated monitors are not Ceph's, if any rule is off.
 pub fn rules_off_notice(rules_off: RulesOff) -> Option<LocalizedText> {
     let phrase = match rules_off.iter().count() {
         0 => return None,
-        1 => Phrase::RuleOffNotice,
-        _ => Phrase::RulesOffNotice,
+        1 => phrase::RuleOffNotice,
+        _ => phrase::RulesOffNotice,
     };
     Some(phrase.with("rules", rule_names(rules_off)))
 }
 
 /// Says what an experiment simulates: `release` with these rules off.
 pub fn release_note(release: &str, rules_off: RulesOff) -> LocalizedText {
-    let note = Phrase::SimulatedRelease.with("release", release);
+    let note = phrase::SimulatedRelease.with("release", release);
     match rules_off_notice(rules_off) {
-        Some(notice) => Phrase::ReactionWithDetails.with("step", note).with("details", notice),
+        Some(notice) => phrase::ReactionWithDetails.with("step", note).with("details", notice),
         None => note,
     }
 }

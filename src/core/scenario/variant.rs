@@ -5,7 +5,7 @@ use super::{By, Scenario, Scripted};
 use crate::mon::release::options::OPTIONS;
 use crate::mon::{Edition, ElectionRule, MonId, Release, Span, Strategy, Time};
 use crate::sim::{Action, Session, Share};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// One difference between a scenario and its variant.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -149,7 +149,7 @@ impl Scenario {
         if self.edition != Edition::Luminous
             && let Some(rule) = self.rules_off.iter().next()
         {
-            return Err(Phrase::RuleNeedsLuminous.with("rule", rule.name()));
+            return Err(phrase::RuleNeedsLuminous.with("rule", rule.name()));
         }
         Ok(())
     }
@@ -230,7 +230,7 @@ impl Scenario {
     fn apply_change(&mut self, change: &Change) -> Result<(), LocalizedText> {
         match change {
             Change::Edition(Edition::Luminous) if self.strategy != Strategy::Classic => {
-                return Err(Phrase::VariantNeedsModern.into());
+                return Err(phrase::VariantNeedsModern.into());
             }
             Change::Edition(edition) => self.apply_setting(Setting::Edition, edition.name())?,
             // Unlike the settings form, keep a release that predates strategies, so that only the strategy differs.
@@ -274,13 +274,13 @@ impl Scenario {
     fn apply_setting(&mut self, setting: Setting, text: &str) -> Result<(), LocalizedText> {
         let mut settings = Settings::of(self);
         settings.set(setting, text);
-        let (updated_scenario, dropped_parts) = settings.apply(self).ok_or(Phrase::VariantTooManyMonitors)?;
+        let (updated_scenario, dropped_parts) = settings.apply(self).ok_or(phrase::VariantTooManyMonitors)?;
 
         if dropped_parts.tiebreaker && setting == Setting::Monitors {
-            return Err(Phrase::VariantNoTiebreaker.into());
+            return Err(phrase::VariantNoTiebreaker.into());
         }
         if dropped_parts.rules || dropped_parts.tiebreaker || !dropped_parts.script.is_empty() {
-            return Err(Phrase::VariantNeedsModern.into());
+            return Err(phrase::VariantNeedsModern.into());
         }
 
         // The settings turn the rules back on for a later release. A variant is refused instead.
@@ -293,7 +293,7 @@ impl Scenario {
         let removed_indices = count..self.monmap_size();
         for Scripted { at, action, .. } in self.timeline() {
             if let Some(mon) = action.monitors().find(|mon| removed_indices.contains(&mon.index())) {
-                return Err(Phrase::VariantMissingMonitor
+                return Err(phrase::VariantMissingMonitor
                     .with("action", self.action_line(at, &action))
                     .with("mon", &self.monitors[mon.index()].name)
                     .with("count", count as u64));

@@ -8,7 +8,7 @@ use super::spans::OutputSpan;
 use super::{xml, yaml};
 use crate::scenario::syntax::json::print;
 use crate::scenario::syntax::{Data, DocError, Node, Position, Value};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// The maximum nesting of quoted texts, such as output inside a JSON response inside a log.
 const MAX_QUOTE_DEPTH: usize = 4;
@@ -72,7 +72,7 @@ fn scan_json(text: &str, depth: usize, outputs: &mut Outputs) -> String {
         if is_detached_monmap(&value, text, &fragment) {
             // Point at what remains of the enclosing output, if any of it precedes the monmap.
             let position = first_field_position(&non_json_text[..gap_end]).unwrap_or(value.at);
-            outputs.record_error(DocError::new(position, Phrase::GivenTornOut));
+            outputs.record_error(DocError::new(position, phrase::GivenTornOut));
         } else if is_daemon_entry(&value) {
             daemon_entries.push(value);
             entry_spans.push(fragment.span());
@@ -94,7 +94,7 @@ fn scan_json(text: &str, depth: usize, outputs: &mut Outputs) -> String {
 
     if is_truncated && is_outermost(depth) {
         let position = first_field_position(&non_json_text).unwrap_or_else(|| end_position(&non_json_text));
-        outputs.record_error(DocError::new(position, Phrase::PrintedCutOff));
+        outputs.record_error(DocError::new(position, phrase::PrintedCutOff));
     }
     non_json_text
 }
@@ -131,7 +131,7 @@ fn parse_or_record_error(fragment: &Fragment<'_>, outputs: &mut Outputs) -> Opti
     let may_list_monitors = fragment.text.contains("mons");
     if may_list_monitors {
         let position = Position { line: error.line, column: error.column };
-        outputs.record_error(DocError::new(position, Phrase::GivenDamaged.with("what", error.message.clone())));
+        outputs.record_error(DocError::new(position, phrase::GivenDamaged.with("what", error.message.clone())));
     }
     None
 }

@@ -5,15 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cluster::{ClusterView, derive_scenario, rank_members};
 use super::commands::{ParseResult, ParsedOutput, versions};
 use super::excerpt::{Excerpt, excerpt};
-use super::gather;
 use super::listing::Listing;
 use super::observation::{Fact, Observation, Source};
 use super::refusal::with_next_step;
-use super::spans::{self, OutputSpan, OutputUse};
+use super::spans::{OutputSpan, OutputUse};
+use super::{gather, spans};
 use crate::mon::Release;
 use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Node, Position, Value};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 /// Strings that show stretch mode: in the text of `ceph status` since 20.2.0, in health checks, and in `ceph osd dump`.
 const STRETCH_MODE_PATTERNS: [&str; 4] =
@@ -157,8 +157,8 @@ impl Outputs {
         let last_status = observations.iter().rfind(|entry| matches!(entry.fact, Fact::Answer(_)));
         let last_release = observations.iter().rfind(|entry| matches!(entry.fact, Fact::Release(_)));
         let (phrase, observation) = match last_status {
-            Some(status) => (Phrase::GivenEmptyMap, status),
-            None => (Phrase::GivenOneMon, last_release?),
+            Some(status) => (phrase::GivenEmptyMap, status),
+            None => (phrase::GivenOneMon, last_release?),
         };
         let name = observation.monitors.first()?.as_str();
         Some(DocError::new(Position::NOWHERE, with_next_step(phrase.with("name", name))))
@@ -194,15 +194,15 @@ impl Outputs {
         let mut warnings = Vec::new();
         let unknown_state = self.parsed_outputs().find(|(_, parsed)| parsed.has_unknown_state);
         if let Some(error) = &self.parse_error {
-            warnings.push((Phrase::GivenLeftOut, error.line.into()));
+            warnings.push((phrase::GivenLeftOut, error.line.into()));
         } else if unknown_state.is_none()
             && self.has_status()
             && let Some(line) = self.damaged_status_line
         {
-            warnings.push((Phrase::GivenLeftOut, line.into()));
+            warnings.push((phrase::GivenLeftOut, line.into()));
         }
         if let Some((output, _)) = unknown_state {
-            warnings.push((Phrase::GivenUnknownState, output.line.into()));
+            warnings.push((phrase::GivenUnknownState, output.line.into()));
         }
         warnings.into_iter()
     }
@@ -224,7 +224,7 @@ fn output_use(result: &ParseResult) -> Option<OutputUse> {
         Ok(parsed) if parsed.observations.iter().any(Observation::is_snapshot) => Some(OutputUse::Status),
         Ok(parsed) if parsed.listing.as_ref().is_some_and(is_cut_before_quorum) => Some(OutputUse::Rejected),
         Ok(_) => Some(OutputUse::Other),
-        Err(error) if error.message.contains(Phrase::PrintedCutOff) => Some(OutputUse::Rejected),
+        Err(error) if error.message.contains(phrase::PrintedCutOff) => Some(OutputUse::Rejected),
         Err(_) => None,
     }
 }

@@ -3,7 +3,7 @@
 use super::gather::end_position;
 use super::listing::{self, hint};
 use crate::scenario::syntax::{DocError, Position, Value};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 /// Recognizable kinds of unusable output, as (identifying substrings, description, advice). The first match wins.
 const UNUSABLE_OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
@@ -16,17 +16,17 @@ const UNUSABLE_OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
             "connection aborted",
             "rror connecting to the cluster",
         ],
-        Phrase::GivenNoAnswer,
-        Phrase::GivenEach,
+        phrase::GivenNoAnswer,
+        phrase::GivenEach,
     ),
-    (&["command descriptions: [Errno 13]"], Phrase::GivenSocketDenied, Phrase::GivenEach),
-    (&["admin_socket: "], Phrase::GivenNoSocket, Phrase::GivenEach),
-    (&["not yet in quorum", "not reached quorum"], Phrase::GivenNotYet, Phrase::GivenEach),
-    (&["corosync_votequorum", "Votequorum information"], Phrase::GivenCorosync, Phrase::GivenInstead),
-    (&["monmaptool: writing epoch"], Phrase::GivenWritten, Phrase::GivenInstead),
-    (&["hosts in cluster", "\"cephadm:v1\"", "Public address"], Phrase::GivenHosts, Phrase::GivenInstead),
-    (&["\"overall\"", "time_skew_status", "health_services"], Phrase::GivenSummary, Phrase::GivenInstead),
-    (&["ceph-mon@", "ceph-mon.service", "mon.service"], Phrase::GivenProcess, Phrase::GivenInstead),
+    (&["command descriptions: [Errno 13]"], phrase::GivenSocketDenied, phrase::GivenEach),
+    (&["admin_socket: "], phrase::GivenNoSocket, phrase::GivenEach),
+    (&["not yet in quorum", "not reached quorum"], phrase::GivenNotYet, phrase::GivenEach),
+    (&["corosync_votequorum", "Votequorum information"], phrase::GivenCorosync, phrase::GivenInstead),
+    (&["monmaptool: writing epoch"], phrase::GivenWritten, phrase::GivenInstead),
+    (&["hosts in cluster", "\"cephadm:v1\"", "Public address"], phrase::GivenHosts, phrase::GivenInstead),
+    (&["\"overall\"", "time_skew_status", "health_services"], phrase::GivenSummary, phrase::GivenInstead),
+    (&["ceph-mon@", "ceph-mon.service", "mon.service"], phrase::GivenProcess, phrase::GivenInstead),
     (
         &[
             "mon_host",
@@ -38,20 +38,20 @@ const UNUSABLE_OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
             "[global]",
             "\"clusterID\"",
         ],
-        Phrase::GivenConf,
-        Phrase::GivenInstead,
+        phrase::GivenConf,
+        phrase::GivenInstead,
     ),
-    (&["(probing", "(electing", "(leader", "(peon"], Phrase::GivenLog, Phrase::GivenInstead),
+    (&["(probing", "(electing", "(leader", "(peon"], phrase::GivenLog, phrase::GivenInstead),
 ];
 
 /// The kinds of output that normally contain error messages.
 const KINDS_WITH_ERRORS: [Phrase; 6] = [
-    Phrase::GivenNoAnswer,
-    Phrase::GivenSocketDenied,
-    Phrase::GivenNoSocket,
-    Phrase::GivenNotYet,
-    Phrase::GivenProcess,
-    Phrase::GivenLog,
+    phrase::GivenNoAnswer,
+    phrase::GivenSocketDenied,
+    phrase::GivenNoSocket,
+    phrase::GivenNotYet,
+    phrase::GivenProcess,
+    phrase::GivenLog,
 ];
 
 const ERROR_WORDS: [&str; 10] =
@@ -70,7 +70,7 @@ fn find_error_line(text: &str) -> Option<u32> {
 
 /// Appends advice on which command to run to a description of the input.
 pub fn with_next_step(description: impl Into<LocalizedText>) -> LocalizedText {
-    Phrase::GivenThen.with("what", description.into()).with("instead", Phrase::GivenInstead)
+    phrase::GivenThen.with("what", description.into()).with("instead", phrase::GivenInstead)
 }
 
 pub(crate) fn reject<T>(description: Phrase) -> Result<T, DocError> {
@@ -82,7 +82,7 @@ pub(crate) fn reject<T>(description: Phrase) -> Result<T, DocError> {
 /// `output_error` is the error from parsing any command output in the text, and `json` is the text's first JSON value.
 pub(crate) fn explain_unusable_input(text: &str, output_error: Option<DocError>, json: Option<&Value>) -> DocError {
     if hint::is_truncated(text) {
-        return DocError::new(truncation_position(text), Phrase::PrintedCutOff);
+        return DocError::new(truncation_position(text), phrase::PrintedCutOff);
     }
     if let Some(error) = output_error {
         let message =
@@ -100,7 +100,7 @@ pub(crate) fn explain_unusable_input(text: &str, output_error: Option<DocError>,
         is_known_kind = true;
         // If the text has an error message, skip the routine kinds of output, whose description would hide the error.
         if error_line.is_none() || KINDS_WITH_ERRORS.contains(description) {
-            let message = Phrase::GivenThen.with("what", *description).with("instead", *advice);
+            let message = phrase::GivenThen.with("what", *description).with("instead", *advice);
             return DocError::new(Position::NOWHERE, message);
         }
     }
@@ -109,9 +109,9 @@ pub(crate) fn explain_unusable_input(text: &str, output_error: Option<DocError>,
     if let Some(line) = error_line
         && (is_known_kind || hint.is_some())
     {
-        return DocError::new(Position { line, column: 1 }, with_next_step(Phrase::GivenErrorOnly));
+        return DocError::new(Position { line, column: 1 }, with_next_step(phrase::GivenErrorOnly));
     }
-    hint.unwrap_or_else(|| DocError::new(Position::NOWHERE, with_next_step(Phrase::GivenNothing)))
+    hint.unwrap_or_else(|| DocError::new(Position::NOWHERE, with_next_step(phrase::GivenNothing)))
 }
 
 /// Returns the position of the ellipsis, or else the end of the text.
@@ -128,12 +128,12 @@ fn identify_other_output(text: &str, json: Option<&Value>) -> Option<DocError> {
         return hint::for_text(text).map(|hint| DocError::new(Position { line: 1, column: 1 }, hint));
     };
     let error = listing::no_monitors_error(json);
-    let is_recognized = error.message != hint::with_advice(Phrase::PrintedNeither.into());
+    let is_recognized = error.message != hint::with_advice(phrase::PrintedNeither.into());
     is_recognized.then_some(error)
 }
 
 fn suggests_command(error: &DocError) -> bool {
-    [Phrase::PrintedInstead, Phrase::PrintedCutOff, Phrase::GivenInstead]
+    [phrase::PrintedInstead, phrase::PrintedCutOff, phrase::GivenInstead]
         .into_iter()
         .any(|advice| error.message.contains(advice))
 }

@@ -9,7 +9,7 @@ use super::observation::{Fact, Monmap, Observation, Quorum, Source, Uptime};
 use crate::mon::{Edition, Rank, RankSet, Release};
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{addr_key, limits};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// A partial description of a cluster, filled in by the parser of a command such as `ceph status`.
 #[derive(Default)]
@@ -140,10 +140,10 @@ impl Summary {
         self.sort_naturally();
         if has_addresses && self.mons.iter().any(|mon| mon.rank.is_none()) {
             self.mons.sort_by_cached_key(|mon| addr_key(&mon.to_member().addr));
-            let remark = if has_states { Phrase::GivenRanks } else { Phrase::PrintedRanksGuessed };
+            let remark = if has_states { phrase::GivenRanks } else { phrase::PrintedRanksGuessed };
             remarks.push(remark.into());
         } else if self.mons.len() > 1 && !self.shows_all_ranks() {
-            remarks.push(Phrase::GivenRanksGuessed.into());
+            remarks.push(phrase::GivenRanksGuessed.into());
         }
         self.sort_by_rank();
 

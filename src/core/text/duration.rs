@@ -1,6 +1,6 @@
 //! Formats durations.
 
-use super::{Lang, Phrase, hundredths, tenths};
+use super::{Lang, hundredths, phrase, tenths};
 use crate::mon::Span;
 
 /// The number that [`Lang::span`] shows, without its unit.
@@ -11,7 +11,7 @@ pub fn rounded_seconds(span: Span) -> String {
 impl Lang {
     /// Formats a duration in seconds: `0.04 s`, `12.5 s`.
     pub fn span(self, span: Span) -> String {
-        Phrase::Seconds.with("n", rounded_seconds(span)).text(self)
+        phrase::Seconds.with("n", rounded_seconds(span)).text(self)
     }
 
     /// Formats a duration with higher precision: `36 ms`, `5.98 s`.
@@ -19,24 +19,24 @@ impl Lang {
         let micros = span.as_micros();
         if span < Span::SECOND {
             let rounded_ms = (micros + 500) / 1_000;
-            return Phrase::Millis.with("n", rounded_ms).text(self);
+            return phrase::Millis.with("n", rounded_ms).text(self);
         }
         if micros.is_multiple_of(1_000_000) {
             return self.span_whole(span);
         }
-        Phrase::Seconds.with("n", hundredths(micros)).text(self)
+        phrase::Seconds.with("n", hundredths(micros)).text(self)
     }
 
     /// Formats a timer's remaining time: `5.0 s`.
     pub fn span_left(self, span: Span) -> String {
-        Phrase::Seconds.with("n", tenths(span.as_micros())).text(self)
+        phrase::Seconds.with("n", tenths(span.as_micros())).text(self)
     }
 
     /// Formats a duration in seconds, omitting a zero decimal: `10 s`, `2.5 s`.
     pub fn span_whole(self, span: Span) -> String {
         let rounded_tenths = (span.as_micros() + 50_000) / 100_000;
         if rounded_tenths.is_multiple_of(10) {
-            return Phrase::Seconds.with("n", rounded_tenths / 10).text(self);
+            return phrase::Seconds.with("n", rounded_tenths / 10).text(self);
         }
         self.span_left(span)
     }

@@ -3,7 +3,7 @@
 use std::sync::{LazyLock, OnceLock};
 
 use super::catalog::Catalog;
-use super::{Phrase, catalog};
+use super::{Phrase, catalog, phrase};
 
 /// Expands to the contents of the catalog files in `locales/<tag>/`.
 macro_rules! catalogs {
@@ -51,7 +51,7 @@ impl Lang {
 
     /// The BCP 47 tag, as used in a `lang` attribute.
     pub fn tag(self) -> &'static str {
-        self.text(Phrase::PageLanguage)
+        self.text(phrase::PageLanguage)
     }
 
     /// Returns the language code. Unlike `tag`, this works before the catalog has been fetched.
@@ -84,7 +84,7 @@ impl Lang {
         for (i, item) in items.iter().enumerate() {
             if i > 0 {
                 let is_last = i + 1 == items.len();
-                out.push_str(self.text(if is_last { Phrase::ListAnd } else { Phrase::ListComma }));
+                out.push_str(self.text(if is_last { phrase::ListAnd } else { phrase::ListComma }));
             }
             out.push_str(item.as_ref());
         }

@@ -1,76 +1,58 @@
 //! User-facing text: phrases, their translations, and the template API.
 //!
 //! A [`Phrase`] has an id and an English template. [`Phrase::with`] binds values to its placeholders, and
-//! [`LocalizedText::text`] renders the result in a [`Lang`]. Translations are in `locales/`; see `docs/translating.md`.
+//! [`LocalizedText::text`] renders the result in a [`Lang`]. Each crate defines its own phrases, in a module named
+//! `phrase`. All translations are in `locales/`; see `docs/translating.md`.
 //!
 //! ```
-//! use monscope_core::text::{Lang, Phrase};
+//! use monscope_core::text::{Lang, phrase};
 //!
-//! let message = Phrase::RecordedLines.with("count", 3);
-//! assert_eq!(message.text(Lang::En), "3 lines");
-//! assert_eq!(message.text(Lang::Zh), "3 行");
+//! let message = phrase::Seconds.with("n", 3);
+//! assert_eq!(message.text(Lang::En), "3 s");
+//! assert_eq!(message.text(Lang::Zh), "3 秒");
 //! ```
 
-/// Defines a table of phrases, as constants of [`Phrase`].
+/// Defines a table of phrases, as constants of the current module. A phrase belongs to the lowest crate that uses it.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! phrases {
-    ($($(#[$attr:meta])* $name:ident = $text:literal,)*) => {
-        pub(crate) const ALL: &[Phrase] = &[$(Phrase::$name,)*];
+    ($($name:ident = $text:literal,)*) => {
+        pub(super) const ALL: &[$crate::text::Phrase] = &[$($name,)*];
 
-        #[allow(
-            missing_docs,
-            non_upper_case_globals,
-            reason = "a phrase is its own name, and is used like the variant of an enum"
-        )]
-        impl Phrase {
-            $($(#[$attr])* pub const $name: Phrase = Phrase { id: stringify!($name), english: $text };)*
-        }
+        $(
+            #[allow(non_upper_case_globals, reason = "the name is the phrase's key in the catalogs")]
+            pub const $name: $crate::text::Phrase = $crate::text::Phrase::new(stringify!($name), $text);
+        )*
+    };
+}
+
+/// Declares the modules that have a crate's tables, and re-exports their phrases.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! phrase_tables {
+    ($($table:ident,)*) => {
+        $(
+            mod $table;
+            pub use $table::*;
+        )*
+
+        /// This crate's tables, each with the name that its source file and its catalog share.
+        pub const TABLES: &[(&str, &[$crate::text::Phrase])] = &[$((stringify!($table), $table::ALL),)*];
     };
 }
 
 mod catalog;
-mod ceph;
-mod cli;
-mod clock;
-mod code;
 pub mod colors;
-mod comparison;
-mod diagnosis;
-mod document;
 mod duration;
-mod editor;
-mod episodes;
-mod errors;
-mod experiment;
-mod experiment_forms;
-mod figure;
-mod files;
-mod findings;
 pub mod glossary;
 mod hash;
-mod hide;
-mod history;
 pub mod keys;
 mod lang;
-mod legend;
-mod lesson;
-mod logs;
 mod number;
-mod overlays;
-mod page;
 pub mod passwords;
-mod paste;
-mod peers;
-mod phases;
-mod practice;
-mod recorded;
-mod rules;
-mod run;
-mod sequence;
-mod settings;
-mod steps;
+pub mod phrase;
 mod styled;
 mod template;
-mod troubleshoot;
 mod violation;
 mod xml;
 
@@ -87,52 +69,20 @@ pub(crate) use template::{TemplatePiece, parse_template};
 pub use xml::escape_xml;
 pub use xml::{escape_markup, escape_text};
 
-/// Every phrase table, with the name that its source file and translation file share.
-pub const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
-    ("ceph", ceph::ALL),
-    ("cli", cli::ALL),
-    ("clock", clock::ALL),
-    ("code", code::ALL),
-    ("comparison", comparison::ALL),
-    ("diagnosis", diagnosis::ALL),
-    ("document", document::ALL),
-    ("editor", editor::ALL),
-    ("episodes", episodes::ALL),
-    ("errors", errors::ALL),
-    ("experiment", experiment::ALL),
-    ("experiment_forms", experiment_forms::ALL),
-    ("figure", figure::ALL),
-    ("files", files::ALL),
-    ("findings", findings::ALL),
-    ("hide", hide::ALL),
-    ("history", history::ALL),
-    ("legend", legend::ALL),
-    ("lesson", lesson::ALL),
-    ("logs", logs::ALL),
-    ("overlays", overlays::ALL),
-    ("page", page::ALL),
-    ("paste", paste::ALL),
-    ("peers", peers::ALL),
-    ("phases", phases::ALL),
-    ("practice", practice::ALL),
-    ("recorded", recorded::ALL),
-    ("rules", rules::ALL),
-    ("run", run::ALL),
-    ("sequence", sequence::ALL),
-    ("settings", settings::ALL),
-    ("steps", steps::ALL),
-    ("troubleshoot", troubleshoot::ALL),
-];
-
 /// A translatable template, in which `{name}` is a placeholder. An unmatched `}` is literal text, but `{` always starts
 /// a placeholder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Phrase {
-    pub id: &'static str,
-    pub english: &'static str,
+    id: &'static str,
+    english: &'static str,
 }
 
 impl Phrase {
+    /// Creates a phrase with the catalog key `id`. Only the tables call this.
+    pub const fn new(id: &'static str, english: &'static str) -> Self {
+        Self { id, english }
+    }
+
     /// Creates a phrase that has no id, and so is never translated.
     pub const fn verbatim(template: &'static str) -> Self {
         Self { id: "", english: template }

@@ -1,6 +1,6 @@
 //! Binds values to the placeholders of a phrase and renders it.
 
-use super::{Lang, Phrase};
+use super::{Lang, Phrase, phrase};
 
 /// A translatable message: a phrase and the values of its placeholders. The language is chosen only when it is
 /// rendered.
@@ -39,7 +39,7 @@ impl LocalizedText {
 
         while let Some(item) = items.next() {
             let is_last = items.len() == 0;
-            let separator = if is_last { conjunction } else { Phrase::ListComma };
+            let separator = if is_last { conjunction } else { phrase::ListComma };
             list = Phrase::verbatim("{a}{by}{b}").with("a", list).with("by", separator).with("b", item);
         }
         list
@@ -160,9 +160,9 @@ mod tests {
 
     #[test]
     fn a_phrase_can_be_a_value_of_another() {
-        let message = Phrase::DocExpected
-            .with("expected", Phrase::DocCommaOrBrace)
-            .with("found", Phrase::DocWord.with("word", "{found}"));
+        let message = phrase::DocExpected
+            .with("expected", phrase::DocCommaOrBrace)
+            .with("found", phrase::DocWord.with("word", "{found}"));
         assert_eq!(message.text(Lang::En), "expected `,` or `}`, found `{found}`");
     }
 }

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use monscope_core::status_import::cluster::ClusterView;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::page_url::hosting::EMBED_FOLDER;
 
 use super::logs::parse::mentions;
 use super::observation::{Fact, Observation};
+use crate::phrase;
 
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
@@ -76,7 +77,7 @@ pub(super) fn is_irrelevant(path: &str) -> bool {
 /// Whether `name` is one that the page gives to pasted text. Unlike a file, a paste is newer than the input before it.
 pub(super) fn is_paste(name: &str) -> bool {
     let Some(number) = name.rsplit(' ').next().and_then(|number| number.parse::<u64>().ok()) else { return false };
-    Lang::ALL.iter().any(|lang| Phrase::CasePasted.with("number", number).text(*lang) == name)
+    Lang::ALL.iter().any(|lang| phrase::CasePasted.with("number", number).text(*lang) == name)
 }
 
 fn extension(name: &str) -> &str {

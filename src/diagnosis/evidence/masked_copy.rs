@@ -4,12 +4,12 @@ use std::io::Write;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use monscope_core::text::Phrase;
 use monscope_core::text::passwords::{self, REDACTED};
 
 use super::logs::parse::commands::{self, Command};
 use super::logs::parse::parser::{first_record_length, has_timestamp};
 use crate::files::{Problem, UNREAD_PLACEHOLDER};
+use crate::phrase;
 
 /// Maximum size of the saved input. Browsers allow about 5 MB of storage, and may use two bytes for each character.
 const MAX_SAVED_BYTES: usize = 2_000_000;
@@ -81,7 +81,7 @@ impl CopiedFile {
         let text = if self.is_scenario { self.text.clone() } else { mask_text(&String::from_utf8_lossy(&self.text)) };
         match &self.problem {
             None => text,
-            Some(Problem::Unsupported(message)) if message.contains(Phrase::GivenPicture) => IMAGE_PLACEHOLDER.into(),
+            Some(Problem::Unsupported(message)) if message.contains(phrase::GivenPicture) => IMAGE_PLACEHOLDER.into(),
             Some(Problem::Unsupported(_)) => UNREAD_PLACEHOLDER.into(),
             Some(Problem::Truncated) => {
                 let mut bytes = gzip(&text);

@@ -1,9 +1,10 @@
 //! Groups and limits warnings about files, so that a folder of unrelated files produces only a few lines.
 
 use monscope_core::scenario::syntax::DocError;
-use monscope_core::text::{Lang, LocalizedText, Phrase};
+use monscope_core::text::{Lang, LocalizedText};
 
 use super::reader::Reading;
+use crate::phrase;
 
 const MAX_WARNINGS: usize = 10;
 const MAX_FILES_PER_WARNING: usize = 3;
@@ -26,7 +27,7 @@ pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String>
     let mut warnings: Vec<String> =
         groups.iter().map(|(problem, files)| format_warning(files, problem.text(lang))).collect();
     if !overflow_files.is_empty() {
-        warnings.push(format_warning(&overflow_files, lang.owned(Phrase::InputOtherProblems)));
+        warnings.push(format_warning(&overflow_files, lang.owned(phrase::InputOtherProblems)));
     }
     warnings
 }
@@ -41,7 +42,7 @@ impl Reading {
             file_remarks.iter().take(MAX_WARNINGS).map(|remark| remark.text(lang)).collect();
         let omitted_count = file_remarks.len() - warnings.len();
         if omitted_count > 0 {
-            warnings.push(Phrase::InputMoreSkipped.with("count", omitted_count as u64).text(lang));
+            warnings.push(phrase::InputMoreSkipped.with("count", omitted_count as u64).text(lang));
         }
         warnings.extend(general_remarks.iter().map(|remark| remark.text(lang)));
         warnings
@@ -49,11 +50,11 @@ impl Reading {
 }
 
 pub(crate) fn format_files(files: &[&str], lang: Lang) -> String {
-    let comma = lang.text(Phrase::ListComma);
+    let comma = lang.text(phrase::ListComma);
     // List one extra file rather than write "and 1 more files".
     if files.len() <= MAX_FILES_PER_WARNING + 1 {
         return files.join(comma);
     }
     let (listed_files, unlisted_files) = files.split_at(MAX_FILES_PER_WARNING);
-    Phrase::InputMoreFiles.with("files", listed_files.join(comma)).with("count", unlisted_files.len() as u64).text(lang)
+    phrase::InputMoreFiles.with("files", listed_files.join(comma)).with("count", unlisted_files.len() as u64).text(lang)
 }

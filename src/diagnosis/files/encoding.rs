@@ -9,6 +9,7 @@ use monscope_core::text::Phrase;
 use super::format::unsupported_message;
 use super::lines::LineSplitter;
 use super::{Decoder, Problem, Sink};
+use crate::phrase;
 
 #[derive(Debug, PartialEq)]
 pub(crate) struct Decoded {
@@ -40,7 +41,7 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<Decoded, DocError> {
     for chunk in bytes.chunks(64 << 10) {
         // The limit applies before and after decompression.
         if bytes.len().max(sink.bytes.len()) > FILE_MAX {
-            return Err(unsupported_error(Phrase::GivenLong));
+            return Err(unsupported_error(phrase::GivenLong));
         }
         decoder.feed(chunk, &mut sink);
     }
@@ -91,11 +92,11 @@ struct TextSink {
 impl TextSink {
     fn into_text(self) -> Result<String, DocError> {
         if self.bytes.len() > FILE_MAX {
-            return Err(unsupported_error(Phrase::GivenLong));
+            return Err(unsupported_error(phrase::GivenLong));
         }
         match self.problem {
-            Some(Problem::Truncated) => Err(unsupported_error(Phrase::DecodeTruncated)),
-            Some(Problem::Damaged) => Err(unsupported_error(Phrase::DecodeDamaged)),
+            Some(Problem::Truncated) => Err(unsupported_error(phrase::DecodeTruncated)),
+            Some(Problem::Damaged) => Err(unsupported_error(phrase::DecodeDamaged)),
             // An unsupported file in an archive is an error only if no other file has text.
             Some(Problem::Unsupported(message)) if self.bytes.is_empty() => {
                 Err(DocError::new(Position::NOWHERE, message))
@@ -147,15 +148,15 @@ mod tests {
     fn binary_formats_are_identified() {
         let monmap = [&[9, 6, 20, 0, 0, 0][..], &[7; 20]].concat();
         for (bytes, phrase) in [
-            (&b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"[..], Phrase::GivenPicture),
-            (b"Rar!\x1a\x07\x01\0", Phrase::GivenPacked),
-            (b"%PDF-1.7\n", Phrase::GivenPdf),
-            (b"{\\rtf1\\ansi monitors 5}", Phrase::GivenDocument),
-            (&monmap, Phrase::GivenMonmap),
+            (&b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"[..], phrase::GivenPicture),
+            (b"Rar!\x1a\x07\x01\0", phrase::GivenPacked),
+            (b"%PDF-1.7\n", phrase::GivenPdf),
+            (b"{\\rtf1\\ansi monitors 5}", phrase::GivenDocument),
+            (&monmap, phrase::GivenMonmap),
         ] {
             assert_eq!(decode(bytes), Err(DocError::new(Position::NOWHERE, unsupported_message(phrase))), "{phrase:?}");
         }
-        assert_eq!(decode(&[0; 100]), Err(DocError::new(Position::NOWHERE, Phrase::DecodeBinary)));
+        assert_eq!(decode(&[0; 100]), Err(DocError::new(Position::NOWHERE, phrase::DecodeBinary)));
         assert!(decode(b"BM stands for big map\n").is_ok());
     }
 }

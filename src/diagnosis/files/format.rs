@@ -7,6 +7,7 @@ use monscope_core::text::{LocalizedText, Phrase};
 
 use super::UNREAD_PLACEHOLDER;
 use super::archive::is_tar;
+use crate::phrase;
 
 /// The number of leading bytes used to detect a format. It must be enough for a whole binary monmap.
 pub(super) const HEAD_BYTES: usize = 8 << 10;
@@ -33,7 +34,7 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
         return Format::Gzip;
     }
     if head == UNREAD_PLACEHOLDER {
-        return Format::Unsupported(Phrase::InputUnread.into());
+        return Format::Unsupported(phrase::InputUnread.into());
     }
     if is_tar(head) {
         return Format::Tar;
@@ -42,7 +43,7 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
         return Format::Text;
     }
     if is_complete && is_monmap(head) {
-        return Format::Unsupported(unsupported_message(Phrase::GivenMonmap));
+        return Format::Unsupported(unsupported_message(phrase::GivenMonmap));
     }
     if let Some(message) = describe_binary_format(head) {
         return Format::Unsupported(message);
@@ -50,7 +51,7 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     if !looks_binary(head, is_complete) {
         return Format::Text;
     }
-    Format::Unsupported(Phrase::DecodeBinary.into())
+    Format::Unsupported(phrase::DecodeBinary.into())
 }
 
 /// Whether more than an eighth of the bytes are control characters that text does not have.
@@ -67,7 +68,7 @@ fn looks_binary(head: &[u8], is_complete: bool) -> bool {
 
 /// Builds the error for an unsupported file: what the file is, and what to provide instead.
 pub(super) fn unsupported_message(description: Phrase) -> LocalizedText {
-    Phrase::GivenThen.with("what", description).with("instead", Phrase::GivenInstead)
+    phrase::GivenThen.with("what", description).with("instead", phrase::GivenInstead)
 }
 
 /// Whether `byte` is a control character that suggests binary data. Whitespace, escape, bell and backspace also occur
@@ -81,17 +82,17 @@ fn describe_binary_format(head: &[u8]) -> Option<LocalizedText> {
     let head_contains = |needle: &[u8]| memmem::find(head, needle).is_some();
     let message = match (file_type.matcher_type(), file_type.mime_type()) {
         // These two formats can be plain ASCII, so they skip the test for control characters below.
-        (_, "application/pdf") => return Some(unsupported_message(Phrase::GivenPdf)),
-        (_, "application/rtf") => return Some(unsupported_message(Phrase::GivenDocument)),
+        (_, "application/pdf") => return Some(unsupported_message(phrase::GivenPdf)),
+        (_, "application/rtf") => return Some(unsupported_message(phrase::GivenDocument)),
         (MatcherType::Text, _) => return None,
-        (MatcherType::Image, _) => unsupported_message(Phrase::GivenPicture),
-        (MatcherType::Doc | MatcherType::Book, _) => unsupported_message(Phrase::GivenDocument),
+        (MatcherType::Image, _) => unsupported_message(phrase::GivenPicture),
+        (MatcherType::Doc | MatcherType::Book, _) => unsupported_message(phrase::GivenDocument),
         // Look for Word and Excel folder names, because Office documents are also detected as ZIP files.
         (_, "application/zip") if head_contains(b"word/") || head_contains(b"xl/") => {
-            unsupported_message(Phrase::GivenDocument)
+            unsupported_message(phrase::GivenDocument)
         }
         (MatcherType::Archive, mime) => describe_archive(mime),
-        _ => unsupported_message(Phrase::GivenBinary),
+        _ => unsupported_message(phrase::GivenBinary),
     };
 
     // Also require a control character, because some signatures are just two letters that could start a text.
@@ -101,10 +102,10 @@ fn describe_binary_format(head: &[u8]) -> Option<LocalizedText> {
 
 fn describe_archive(mime: &str) -> LocalizedText {
     match UNSUPPORTED_ARCHIVES.iter().find(|(known_mime, ..)| *known_mime == mime) {
-        Some((_, format, command)) => Phrase::GivenThen
-            .with("what", Phrase::DecodeArchive.with("format", *format))
-            .with("instead", Phrase::DecodeUnpack.with("command", *command)),
-        None => unsupported_message(Phrase::GivenPacked),
+        Some((_, format, command)) => phrase::GivenThen
+            .with("what", phrase::DecodeArchive.with("format", *format))
+            .with("instead", phrase::DecodeUnpack.with("command", *command)),
+        None => unsupported_message(phrase::GivenPacked),
     }
 }
 

@@ -6,10 +6,11 @@ use std::borrow::Cow;
 use encoding_rs::{DecoderResult, UTF_8};
 use memchr::{memchr, memchr3};
 use monscope_core::input::FILE_MAX;
-use monscope_core::text::colors::{self, ESCAPE};
-use monscope_core::text::{Phrase, keys};
+use monscope_core::text::colors::ESCAPE;
+use monscope_core::text::{colors, keys};
 
 use super::{Sink, json_records};
+use crate::phrase;
 
 pub(super) struct LineSplitter {
     /// Decodes UTF-8, or UTF-16 if the text starts with its byte order mark.
@@ -79,7 +80,7 @@ impl LineSplitter {
                 DecoderResult::Malformed(..) => {
                     self.split_lines("\u{fffd}".as_bytes(), sink);
                     let is_utf8 = self.decoder.encoding() == UTF_8;
-                    sink.invalid_bytes(if is_utf8 { Phrase::DecodeInvalid } else { Phrase::DecodeInvalidUtf16 });
+                    sink.invalid_bytes(if is_utf8 { phrase::DecodeInvalid } else { phrase::DecodeInvalidUtf16 });
                 }
             }
         }
@@ -103,7 +104,7 @@ impl LineSplitter {
             // Zero bytes are dropped, and do not end the line.
             if terminator == 0 {
                 self.append(line);
-                sink.invalid_bytes(Phrase::DecodeZeroByte);
+                sink.invalid_bytes(phrase::DecodeZeroByte);
                 let zero_count = rest.iter().take_while(|byte| **byte == 0).count();
                 text = &rest[zero_count..];
                 continue;

@@ -14,6 +14,7 @@ pub use encoding::{check_encoding, document_text, open_document};
 
 use monscope_core::text::{LocalizedText, Phrase};
 
+use crate::phrase;
 use archive::TarDecoder;
 use format::Format;
 use gzip::GzipDecoder;
@@ -128,7 +129,7 @@ impl Decoder {
         let head = std::mem::take(head);
         self.state = match format::detect(&head, is_complete) {
             Format::Gzip | Format::Tar if self.nesting_depth >= MAX_NESTING => {
-                DecoderState::Unsupported(format::unsupported_message(Phrase::GivenPacked))
+                DecoderState::Unsupported(format::unsupported_message(phrase::GivenPacked))
             }
             Format::Gzip => {
                 let inner = Self::nested(self.name.clone(), self.nesting_depth + 1);
@@ -154,7 +155,7 @@ impl Decoder {
         match self.state {
             DecoderState::Detecting(_) => {}
             DecoderState::Text(splitter) if splitter.all_zero_len().is_some_and(|len| len > 0) => {
-                let problem = Problem::Unsupported(format::unsupported_message(Phrase::DecodeZeros));
+                let problem = Problem::Unsupported(format::unsupported_message(phrase::DecodeZeros));
                 sink.end(container_problem.or(Some(problem)));
             }
             DecoderState::Text(splitter) => {

@@ -11,6 +11,7 @@ use super::failure::{Failure, FailureKind};
 use super::monitor::{Monitor, is_check_cleared};
 use super::wording::name;
 use crate::evidence::observation::{Fact, Message, Observation, QuorumClaim};
+use crate::phrase;
 
 /// Two observations that cannot both be current.
 pub(crate) struct Conflict<'a> {
@@ -40,7 +41,7 @@ impl<'a> Conflict<'a> {
 
     /// Creates a conflict between status output from two different clusters.
     pub(crate) fn between_clusters(chosen: &'a Observation, other: &'a Observation) -> Option<Self> {
-        Self::new(Phrase::ConflictClusters, "", [chosen, other])
+        Self::new(phrase::ConflictClusters, "", [chosen, other])
     }
 
     /// Returns whether the failure is a missing admin socket, which may only mean that the command ran on the wrong
@@ -52,13 +53,13 @@ impl<'a> Conflict<'a> {
 
     /// Whether a named member of a quorum appears to have stopped.
     pub(crate) fn is_member_failure(&self) -> bool {
-        self.phrase == Phrase::ConflictMemberFailed && !self.monitor_name.is_empty() && !self.is_missing_socket()
+        self.phrase == phrase::ConflictMemberFailed && !self.monitor_name.is_empty() && !self.is_missing_socket()
     }
 
     /// Creates a conflict between output that shows a stable quorum and logs that end during an election storm.
     /// `election` is the storm's last election.
     pub(crate) fn with_storm(stable_quorum: &'a Observation, election: &'a Observation) -> Option<Self> {
-        Self::new(Phrase::ConflictStorm, "", [stable_quorum, election])
+        Self::new(phrase::ConflictStorm, "", [stable_quorum, election])
     }
 
     pub(crate) fn describe(&self, files: &[String]) -> LocalizedText {
@@ -114,8 +115,8 @@ fn find_between_replies<'a>(name: &'a str, first: &'a Observation, second: &'a O
     };
 
     let phrase = match status_answer(second) {
-        None => Phrase::ConflictFailed,
-        Some(second_answer) if has_left(second_answer) => Phrase::ConflictLeft,
+        None => phrase::ConflictFailed,
+        Some(second_answer) if has_left(second_answer) => phrase::ConflictLeft,
         Some(_) => return None,
     };
     Conflict::new(phrase, name, [first, second]).map(Conflict::disputed)
@@ -176,9 +177,9 @@ fn find_in_replies<'a>(
     last_replies(member).into_iter().filter(|reply| is_last_in_file(reply, claims)).find_map(|reply| {
         let sides = [quorum.observation, reply];
         match status_answer(reply) {
-            None => Conflict::new(Phrase::ConflictMemberFailed, member.name, sides).map(Conflict::disputed),
+            None => Conflict::new(phrase::ConflictMemberFailed, member.name, sides).map(Conflict::disputed),
             Some(answer) if !answer.state.in_quorum() && is_order_unknown(answer.epoch, quorum.epoch) => {
-                Conflict::new(Phrase::ConflictLeft, member.name, sides)
+                Conflict::new(phrase::ConflictLeft, member.name, sides)
             }
             Some(_) => None,
         }
@@ -196,7 +197,7 @@ fn find_in_claims<'a>(quorum: &QuorumClaim<'a>, claims: &[QuorumClaim<'a>]) -> O
     claims
         .iter()
         .filter(is_conflicting)
-        .find_map(|other| Conflict::new(Phrase::ConflictQuorums, "", [quorum.observation, other.observation]))
+        .find_map(|other| Conflict::new(phrase::ConflictQuorums, "", [quorum.observation, other.observation]))
 }
 
 fn find_in_timeouts<'a>(
@@ -207,7 +208,7 @@ fn find_in_timeouts<'a>(
     observations
         .iter()
         .filter(|observation| is_command_timeout(observation) && is_last_in_file(observation, claims))
-        .find_map(|timeout| Conflict::new(Phrase::ConflictTimeout, "", [quorum.observation, timeout]))
+        .find_map(|timeout| Conflict::new(phrase::ConflictTimeout, "", [quorum.observation, timeout]))
 }
 
 /// Whether a command that queried the whole cluster got no answer.
@@ -315,7 +316,7 @@ fn find_in_logs<'a>(
     } else {
         departures.iter().find(|departure| departure.is_stuck)?
     };
-    Conflict::new(Phrase::ConflictLog, departure.monitor_name, [quorum.observation, departure.evidence])
+    Conflict::new(phrase::ConflictLog, departure.monitor_name, [quorum.observation, departure.evidence])
 }
 
 /// A member's exit or long absence from the quorum, according to its log.

@@ -12,6 +12,7 @@ use super::{Cause, Options, occurrence};
 use crate::evidence::detail::Detail;
 use crate::evidence::logs::{Kind, TimeBounds};
 use crate::evidence::observation::{Evidence, Fact, Message, Observation, StepResult};
+use crate::phrase;
 use crate::shell::{Command, CommandTarget};
 
 /// One conclusion of the diagnosis, with its evidence and next steps.
@@ -53,14 +54,14 @@ impl Finding {
         {
             first_letter.make_ascii_uppercase();
         }
-        Phrase::ReportSentence.with("text", title)
+        phrase::ReportSentence.with("text", title)
     }
 
     /// Returns the title and the likely cause as one paragraph.
     pub fn sentences(&self, lang: Lang) -> String {
         let title = self.title_sentence();
         match &self.likely {
-            Some(likely) => Phrase::ReportWithLikely.with("title", title).with("likely", likely).text(lang),
+            Some(likely) => phrase::ReportWithLikely.with("title", title).with("likely", likely).text(lang),
             None => title.text(lang),
         }
     }
@@ -79,7 +80,7 @@ impl LearnMore {
     /// Returns a hint on how to open the story and the lesson from the command line.
     pub(crate) fn text(&self, lang: Lang) -> String {
         let number = self.lesson.split('-').next().unwrap_or_default().trim_start_matches('0');
-        Phrase::ReportSeeStory.with("story", self.story.as_str()).with("number", number).text(lang)
+        phrase::ReportSeeStory.with("story", self.story.as_str()).with("number", number).text(lang)
     }
 }
 
@@ -116,7 +117,7 @@ impl Quote {
     }
 
     pub fn repetitions(&self, lang: Lang) -> Option<String> {
-        (self.count > 1).then(|| Phrase::ReportTimes.with("count", u64::from(self.count)).text(lang))
+        (self.count > 1).then(|| phrase::ReportTimes.with("count", u64::from(self.count)).text(lang))
     }
 }
 
@@ -181,7 +182,7 @@ impl FindingWriter<'_> {
         }
         sentences
             .into_iter()
-            .reduce(|first, second| Phrase::ReportSentences.with("first", first).with("second", second).text(lang))
+            .reduce(|first, second| phrase::ReportSentences.with("first", first).with("second", second).text(lang))
     }
 
     fn quotes(&self, evidence: &[&Observation]) -> Vec<Quote> {
@@ -202,8 +203,8 @@ impl FindingWriter<'_> {
     pub(crate) fn quote(&self, observation: &Observation) -> Quote {
         let source = &observation.source;
         let text = match (&observation.fact, self.evidence.quoted_text(source)) {
-            (Fact::NoAnswer, "") => self.options.lang.text(Phrase::ReportEmptyFile),
-            (Fact::Message(Message::Unrecognized, _), "") => self.options.lang.text(Phrase::ReportWithheld),
+            (Fact::NoAnswer, "") => self.options.lang.text(phrase::ReportEmptyFile),
+            (Fact::Message(Message::Unrecognized, _), "") => self.options.lang.text(phrase::ReportWithheld),
             (_, text) => text,
         };
         Quote {
@@ -348,9 +349,9 @@ pub(crate) fn render_step<'a>(
 
     let is_for_unnamed_subject = monitors == [""] && step.scope != StepScope::Peers;
     let host: LocalizedText = match targets {
-        [""] if is_for_unnamed_subject => Phrase::StepOwnHost.into(),
-        [""] | [_, _, ..] => Phrase::ReportEachHost.into(),
-        _ => Phrase::ReportHost.with("mon", names(targets)),
+        [""] if is_for_unnamed_subject => phrase::StepOwnHost.into(),
+        [""] | [_, _, ..] => phrase::ReportEachHost.into(),
+        _ => phrase::ReportHost.with("mon", names(targets)),
     };
     let first_subject = names(&subjects[..subjects.len().min(1)]);
     let text = step.describe(options.install.method, host, names(targets), first_subject);

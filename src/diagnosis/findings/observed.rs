@@ -11,6 +11,7 @@ use super::monitor::Monitor;
 use super::wording::name;
 use super::{Cause, Confidence, Quote};
 use crate::evidence::observation::{Evidence, Fact, Observation, QuorumClaim};
+use crate::phrase;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MonitorStatus {
@@ -208,10 +209,10 @@ fn describe_state<'a>(
     writer: &FindingWriter<'a>,
 ) -> (LocalizedText, Option<&'a Observation>) {
     if is_disputed(monitor, writer.cluster) {
-        return (Phrase::StatusConflict.into(), None);
+        return (phrase::StatusConflict.into(), None);
     }
     if observed.state == Some(State::Down) {
-        return (Phrase::StatusStopped.into(), monitor.stop_evidence().first().copied());
+        return (phrase::StatusStopped.into(), monitor.stop_evidence().first().copied());
     }
 
     let quorum = writer.cluster.quorum();
@@ -227,9 +228,9 @@ fn describe_state<'a>(
         let period = if observed.has_answered { None } else { state_evidence.period };
         let text = match period {
             Some(period) if monitor.stuck_state().is_some() => {
-                Phrase::StatusSince.with("time", period.first.in_zone(zone))
+                phrase::StatusSince.with("time", period.first.in_zone(zone))
             }
-            Some(period) => Phrase::StatusLogged.with("time", period.last.in_zone(zone)),
+            Some(period) => phrase::StatusLogged.with("time", period.last.in_zone(zone)),
             None => Phrase::verbatim("{state}").into(),
         };
         return (text.with("state", state.name()), Some(state_evidence));
@@ -238,12 +239,12 @@ fn describe_state<'a>(
     let membership = describe_membership(observed);
     if observed.state.is_none() {
         if let Some(no_answer) = monitor.find_latest(|fact| *fact == Fact::NoAnswer) {
-            return (Phrase::StatusSilent.into(), Some(no_answer));
+            return (phrase::StatusSilent.into(), Some(no_answer));
         }
         if let Some((state_evidence, state)) = self_reported_state
             && let Some(at) = state_evidence.at()
         {
-            let text = Phrase::StatusWas.with("status", membership).with("state", state.name());
+            let text = phrase::StatusWas.with("status", membership).with("state", state.name());
             return (text.with("time", at.in_zone(zone)), Some(state_evidence));
         }
     }
@@ -257,12 +258,12 @@ fn describe_state<'a>(
 
 fn describe_membership(observed: &ObservedMonitor) -> Phrase {
     if !observed.is_member {
-        return Phrase::StatusNoMember;
+        return phrase::StatusNoMember;
     }
     match observed.in_quorum {
-        Some(true) => Phrase::StatusInQuorum,
-        Some(false) => Phrase::StatusOutOfQuorum,
-        None if observed.is_running => Phrase::StatusRunning,
-        None => Phrase::StatusUnknown,
+        Some(true) => phrase::StatusInQuorum,
+        Some(false) => phrase::StatusOutOfQuorum,
+        None if observed.is_running => phrase::StatusRunning,
+        None => phrase::StatusUnknown,
     }
 }

@@ -16,6 +16,7 @@ use super::{Cause, Options};
 use crate::evidence::logs::TimeBounds;
 use crate::evidence::observation::{Election, Fact, Message, Observation, Period};
 use crate::evidence::timeline::ClusterChange;
+use crate::phrase;
 
 /// How long a monitor can keep logging its state after the first line of a fault.
 const MAX_STATE_LAG_US: i64 = 2 * SECOND;
@@ -180,7 +181,7 @@ pub(super) fn find(cluster: &Cluster<'_>, rule_match: &RuleMatch<'_>, options: &
     let text = if from == to {
         Phrase::verbatim("{from}").into()
     } else if let Some(interval_us) = interval_us {
-        Phrase::ReportRepeated.with("count", u64::from(count)).with("span", format_duration(interval_us as f64 / 1e6))
+        phrase::ReportRepeated.with("count", u64::from(count)).with("span", format_duration(interval_us as f64 / 1e6))
     } else {
         period_phrase(&sightings).into()
     };
@@ -223,9 +224,9 @@ fn period_phrase(sightings: &[Sighting<'_>]) -> Phrase {
     let is_single_incident =
         |sighting: &Sighting<'_>| matches!(sighting.fact, Fact::Incident(_)) && sighting.count == 1;
     match sightings[0].fact {
-        Fact::Change(ClusterChange::PastOutage | ClusterChange::PastIsolation) => Phrase::ReportPeriod,
-        Fact::Change(_) => Phrase::LogsBetween,
-        Fact::Incident(_) if sightings.iter().all(is_single_incident) => Phrase::LogsBetween,
-        _ => Phrase::ReportFirstAndLast,
+        Fact::Change(ClusterChange::PastOutage | ClusterChange::PastIsolation) => phrase::ReportPeriod,
+        Fact::Change(_) => phrase::LogsBetween,
+        Fact::Incident(_) if sightings.iter().all(is_single_incident) => phrase::LogsBetween,
+        _ => phrase::ReportFirstAndLast,
     }
 }

@@ -1,13 +1,14 @@
 //! Finds the single failures that the quorum in the input would not survive. A new quorum needs a majority, and a
 //! leader that can reach that majority.
 
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 
 use super::Cause;
 use super::cluster::Cluster;
 use super::rules::RuleMatch;
 use super::wording::{join_names, name, names};
 use crate::evidence::observation::{Fact, QuorumClaim};
+use crate::phrase;
 
 /// A reason why the loss of one monitor would end the quorum, or may.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,15 +75,15 @@ impl QuorumRisk {
 
     pub(crate) fn describe(&self) -> LocalizedText {
         match self {
-            Self::NoSpare => Phrase::DiagnosisNoSpare.into(),
-            Self::NoSpareInQuorum => Phrase::ToleranceNoSpareInQuorum.into(),
-            Self::UnknownElectionRules => Phrase::ToleranceUnknownRules.into(),
-            Self::OneLeader(leader) => Phrase::ToleranceOneLeader.with("mon", name(leader)),
-            Self::OneLeaderInQuorum(leader) => Phrase::ToleranceOneLeaderInQuorum.with("mon", name(leader)),
+            Self::NoSpare => phrase::DiagnosisNoSpare.into(),
+            Self::NoSpareInQuorum => phrase::ToleranceNoSpareInQuorum.into(),
+            Self::UnknownElectionRules => phrase::ToleranceUnknownRules.into(),
+            Self::OneLeader(leader) => phrase::ToleranceOneLeader.with("mon", name(leader)),
+            Self::OneLeaderInQuorum(leader) => phrase::ToleranceOneLeaderInQuorum.with("mon", name(leader)),
             Self::Critical { critical, link } => {
-                Phrase::ToleranceLink.with("mons", join_names(critical, Phrase::ListOr)).with("ends", names(link))
+                phrase::ToleranceLink.with("mons", join_names(critical, phrase::ListOr)).with("ends", names(link))
             }
-            Self::UncertainWithBrokenLink => Phrase::ToleranceDoubtful.into(),
+            Self::UncertainWithBrokenLink => phrase::ToleranceDoubtful.into(),
         }
     }
 }

@@ -3,18 +3,20 @@
 use monscope_core::status_import::observation::parse_rank_placeholder;
 use monscope_core::text::{LocalizedText, Phrase};
 
+use crate::phrase;
+
 /// Formats a monitor's name as `mon.a`, `rank 0`, or `the monitor` if the input does not name it.
 pub(crate) fn name(monitor: &str) -> LocalizedText {
     match parse_rank_placeholder(monitor) {
-        Some(rank) => Phrase::ReportRank.with("rank", rank as u64),
-        None if monitor.is_empty() => Phrase::ReportUnnamed.into(),
+        Some(rank) => phrase::ReportRank.with("rank", rank as u64),
+        None if monitor.is_empty() => phrase::ReportUnnamed.into(),
         None => Phrase::verbatim("mon.{name}").with("name", monitor),
     }
 }
 
 /// Formats a list of monitors: `mon.a, mon.b and mon.c`.
 pub(crate) fn names<S: AsRef<str>>(monitors: &[S]) -> LocalizedText {
-    join_names(monitors, Phrase::ListAnd)
+    join_names(monitors, phrase::ListAnd)
 }
 
 pub(crate) fn join_names<S: AsRef<str>>(monitors: &[S], conjunction: Phrase) -> LocalizedText {
@@ -24,10 +26,10 @@ pub(crate) fn join_names<S: AsRef<str>>(monitors: &[S], conjunction: Phrase) -> 
 /// Formats a duration in seconds, minutes, hours or days, with about two significant digits.
 pub(crate) fn format_duration(seconds: f64) -> LocalizedText {
     let (phrase, amount) = match seconds.abs() {
-        seconds if seconds < 120.0 => (Phrase::Seconds, seconds),
-        seconds if seconds < 7_200.0 => (Phrase::ReportMinutes, seconds / 60.0),
-        seconds if seconds < 172_800.0 => (Phrase::ReportHours, seconds / 3_600.0),
-        seconds => (Phrase::ReportDays, seconds / 86_400.0),
+        seconds if seconds < 120.0 => (phrase::Seconds, seconds),
+        seconds if seconds < 7_200.0 => (phrase::ReportMinutes, seconds / 60.0),
+        seconds if seconds < 172_800.0 => (phrase::ReportHours, seconds / 3_600.0),
+        seconds => (phrase::ReportDays, seconds / 86_400.0),
     };
     let decimals = match amount {
         ..0.995 => 2,

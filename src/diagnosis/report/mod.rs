@@ -25,9 +25,10 @@ use crate::findings::cluster::Cluster;
 use crate::findings::conflict::Conflict;
 use crate::findings::finding::{Finding, FindingWriter, NextStep};
 use crate::findings::quorum::QuorumState;
-use crate::findings::rules::{self, COLLECT_CLUSTER_STATUS, COLLECTION_STEPS, RuleMatch, Severity};
+use crate::findings::rules::{COLLECT_CLUSTER_STATUS, COLLECTION_STEPS, RuleMatch, Severity};
 use crate::findings::wording::{name, names};
-use crate::findings::{Cause, MonitorStatus, Options, observed};
+use crate::findings::{Cause, MonitorStatus, Options, observed, rules};
+use crate::phrase;
 use crate::shell::Method;
 use events::Event;
 use prediction::Prediction;
@@ -202,7 +203,7 @@ impl Report {
 
     /// Returns a warning if a scenario that was imported from the same input may start from an outdated quorum.
     pub fn import_warning(&self) -> Option<Phrase> {
-        self.quorum.is_status_in_doubt.then_some(Phrase::NoteImportOutdated)
+        self.quorum.is_status_in_doubt.then_some(phrase::NoteImportOutdated)
     }
 
     pub(super) fn has_faults(&self) -> bool {
@@ -238,44 +239,44 @@ fn collect_notes(
 
     // Also check for placeholder names, because evidence from a shared link does not set `is_anonymized`.
     if evidence.is_anonymized || cluster.monitors.iter().any(|monitor| is_placeholder_name(monitor.name)) {
-        notes.push(Phrase::NoteAnonymized.into());
+        notes.push(phrase::NoteAnonymized.into());
     }
 
     if !evidence.unread_files.is_empty() {
         let files: Vec<&str> = evidence.unread_files.iter().map(|file| evidence.files[*file].as_str()).collect();
-        notes.push(Phrase::NoteUnreadFiles.with("files", format_files(&files, options.lang)));
+        notes.push(phrase::NoteUnreadFiles.with("files", format_files(&files, options.lang)));
     }
     if evidence.is_from_scenario {
-        notes.push(Phrase::NoteScenario.into());
+        notes.push(phrase::NoteScenario.into());
     }
 
     // The quorum summary describes the first conflict.
     if let [_, other_conflicts @ ..] = &verdict.conflicts[..] {
         notes.extend(other_conflicts.iter().map(|conflict| conflict.describe(&evidence.files)));
-        notes.push(Phrase::NoteConflict.into());
+        notes.push(phrase::NoteConflict.into());
         if verdict.conflicts.iter().any(Conflict::is_missing_socket) {
-            notes.push(Phrase::NoteMissingSocket.into());
+            notes.push(phrase::NoteMissingSocket.into());
         }
     }
 
     if is_inconclusive && cluster.shown_quorum().is_some_and(|quorum| quorum.size.is_none()) {
-        notes.push(Phrase::NoteSizeUnknown.into());
+        notes.push(phrase::NoteSizeUnknown.into());
     }
     if verdict.last_quorum.as_ref().is_some_and(|quorum| is_monmap_outdated(quorum.observation, cluster.observations)) {
-        notes.push(Phrase::NoteOtherMonmap.into());
+        notes.push(phrase::NoteOtherMonmap.into());
     }
     if evidence.is_outside_window {
-        notes.push(Phrase::NoteOutsideWindow.into());
+        notes.push(phrase::NoteOutsideWindow.into());
     }
     notes.extend(other_cluster_note(cluster));
     notes.extend(logs_end_note(cluster, options.zone));
 
     // In a package installation, monitors send only errors to the journal, so the log files are needed too.
     if is_inconclusive && evidence.has_journal && matches!(options.install.method, Method::Packages | Method::Proxmox) {
-        notes.push(Phrase::NoteJournal.into());
+        notes.push(phrase::NoteJournal.into());
     }
     if let Some(leader) = assumed_leader(cluster) {
-        notes.push(Phrase::NoteLeaderAssumed.with("mon", name(leader)));
+        notes.push(phrase::NoteLeaderAssumed.with("mon", name(leader)));
     }
     notes
 }
@@ -288,10 +289,10 @@ fn other_cluster_note(cluster: &Cluster<'_>) -> Option<LocalizedText> {
             && fsid.zip(expected_fsid).is_some_and(|(actual, expected)| actual != expected)
     };
     if let Some(foreign_quorum) = cluster.observations.iter().find(is_foreign_quorum) {
-        return Some(Phrase::NoteOtherCluster.with("mons", names(&foreign_quorum.monitors)));
+        return Some(phrase::NoteOtherCluster.with("mons", names(&foreign_quorum.monitors)));
     }
     if !cluster.unrelated_monitors.is_empty() {
-        return Some(Phrase::NoteUnrelated.with("mons", names(&cluster.unrelated_monitors)));
+        return Some(phrase::NoteUnrelated.with("mons", names(&cluster.unrelated_monitors)));
     }
     None
 }
@@ -305,13 +306,13 @@ fn logs_end_note(cluster: &Cluster<'_>, zone: i64) -> Option<LocalizedText> {
 
     let statuses: Vec<_> = cluster.observations.iter().filter(|observation| observation.is_status()).collect();
     let phrase = if statuses.is_empty() {
-        Phrase::NoteLogsEnd
+        phrase::NoteLogsEnd
     } else if statuses.iter().all(|status| status.watch_start.is_some()) {
-        Phrase::NoteWatch
+        phrase::NoteWatch
     } else if cluster.verdict.is_status_outdated {
-        Phrase::NoteLogsEnd
+        phrase::NoteLogsEnd
     } else {
-        Phrase::NoteStatusIsNewer
+        phrase::NoteStatusIsNewer
     };
     Some(phrase.with("time", logs_end.in_zone(zone)))
 }

@@ -5,7 +5,7 @@ use monscope_core::experiment::{Baseline, Recovery};
 use monscope_core::mon::{MonId, Span};
 use monscope_core::scenario::{Origin, Scenario};
 use monscope_core::sim::Action;
-use monscope_core::text::{Lang, LocalizedText, Phrase};
+use monscope_core::text::{Lang, LocalizedText};
 use serde::Serialize;
 
 use super::{QuorumSummary, Report};
@@ -13,6 +13,7 @@ use crate::findings::quorum::QuorumState;
 use crate::findings::risk::QuorumRisk;
 use crate::findings::wording::{name, names};
 use crate::findings::{Cause, Severity};
+use crate::phrase;
 
 /// How long a restarted daemon is down. Keep in sync with the phrases `PredictedRestart` and `DiagnosisRestart`.
 const RESTART_DOWNTIME: Span = Span::from_secs(5);
@@ -39,7 +40,7 @@ pub(crate) struct Outage {
 impl Outage {
     pub(crate) fn describe_range(&self) -> LocalizedText {
         let [from_ms, to_ms] = self.range_ms;
-        Phrase::ReportRange.with("from", from_ms / 1_000).with("to", to_ms / 1_000)
+        phrase::ReportRange.with("from", from_ms / 1_000).with("to", to_ms / 1_000)
     }
 }
 
@@ -108,11 +109,11 @@ impl<'a> Simulator<'a> {
     pub(crate) fn describe_start(&self, monitors: &[MonId], outage: Option<&Outage>) -> LocalizedText {
         let started_names = names(&monitors.iter().map(|monitor| self.name(*monitor)).collect::<Vec<_>>());
         match outage {
-            Some(outage) => Phrase::DiagnosisCure
+            Some(outage) => phrase::DiagnosisCure
                 .with("mons", started_names)
                 .with("range", outage.describe_range())
                 .with("mon", name(self.name(outage.leader))),
-            None => Phrase::DiagnosisNoCure.with("mons", started_names),
+            None => phrase::DiagnosisNoCure.with("mons", started_names),
         }
     }
 }
@@ -148,7 +149,7 @@ fn predict_restarts(quorum: &QuorumSummary, scenario: &Scenario, lang: Lang) -> 
 fn predict_restart(simulator: &Simulator<'_>, monitor_name: &str, lang: Lang) -> Option<Prediction> {
     let mon = simulator.find_mon(monitor_name)?;
     let outage = simulator.simulate_outage(&restart_actions(mon))?;
-    let text = Phrase::PredictedRestart.with("mon", name(monitor_name)).with("range", outage.describe_range());
+    let text = phrase::PredictedRestart.with("mon", name(monitor_name)).with("range", outage.describe_range());
     Some(Prediction { text: text.text(lang), range_ms: outage.range_ms })
 }
 
@@ -193,7 +194,7 @@ pub(crate) fn shared_location_warnings(scenario: &Scenario, members: &[String]) 
 
     let tolerated_failures = members.len().saturating_sub(scenario.monmap_size() / 2 + 1);
     let mut warnings = Vec::new();
-    for (phrase, locations) in [(Phrase::DiagnosisOneHost, hosts), (Phrase::DiagnosisOneSite, sites)] {
+    for (phrase, locations) in [(phrase::DiagnosisOneHost, hosts), (phrase::DiagnosisOneSite, sites)] {
         for Location { place, monitors } in locations {
             if monitors.len() > tolerated_failures.max(1) {
                 warnings.push(phrase.with("mons", names(&monitors)).with("place", place));

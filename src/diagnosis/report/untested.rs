@@ -1,9 +1,10 @@
 //! Caveats about the suggested commands. `tests/ceph` runs only the commands for a package installation.
 
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::Report;
 use crate::findings::finding::NextStep;
+use crate::phrase;
 use crate::shell::Method;
 
 impl Report {
@@ -17,7 +18,7 @@ impl Report {
     /// Adds a note if the commands are those for packages, which is the default when no other method is detected.
     pub fn note_assumed_install(&mut self, lang: Lang) {
         if self.install == Method::Packages && self.shows_commands() {
-            self.notes.push(lang.owned(Phrase::StepsAssumePackages));
+            self.notes.push(lang.owned(phrase::StepsAssumePackages));
         }
     }
 
@@ -35,5 +36,5 @@ fn untested_warning(method: Method, lang: Lang) -> Option<String> {
         Method::MicroCeph => "MicroCeph",
         Method::Proxmox => "Proxmox",
     };
-    Some(Phrase::StepsUntested.with("tool", tool).text(lang))
+    Some(phrase::StepsUntested.with("tool", tool).text(lang))
 }

@@ -13,6 +13,7 @@ use crate::findings::quorum::QuorumState;
 use crate::findings::risk::QuorumRisk;
 use crate::findings::rules::RuleMatch;
 use crate::findings::wording::{format_duration, join_names, name, names};
+use crate::phrase;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct QuorumSummary {
@@ -46,7 +47,7 @@ pub(super) fn summarize(writer: &FindingWriter<'_>, matches: &[RuleMatch<'_>], s
     let verdict = &cluster.verdict;
     let conflict = verdict.conflicts.first();
     let (headline, explanation) = match conflict {
-        Some(conflict) => (Phrase::SummaryConflict.into(), Some(conflict.describe(&evidence.files))),
+        Some(conflict) => (phrase::SummaryConflict.into(), Some(conflict.describe(&evidence.files))),
         None => headline_and_detail(cluster, options.zone),
     };
 
@@ -56,16 +57,16 @@ pub(super) fn summarize(writer: &FindingWriter<'_>, matches: &[RuleMatch<'_>], s
 
     let mut sentences = Vec::from_iter(explanation);
     if shows_no_fault && !is_from_log {
-        sentences.push(Phrase::SummaryNewestStatus.into());
+        sentences.push(phrase::SummaryNewestStatus.into());
     }
     sentences.extend(risk.as_ref().map(QuorumRisk::describe));
     if shows_no_fault {
         let has_other_checks = matches.iter().any(|(rule, _)| rule.cause == Cause::OutsideMonitors);
-        let result = if has_other_checks { Phrase::SummaryNoMonitorFault } else { Phrase::SummaryNoFault };
-        sentences.extend([result.into(), Phrase::SummaryLimits.into()]);
+        let result = if has_other_checks { phrase::SummaryNoMonitorFault } else { phrase::SummaryNoFault };
+        sentences.extend([result.into(), phrase::SummaryLimits.into()]);
     }
     if let Some(DamagedStatus { file, line }) = evidence.damaged_status {
-        sentences.push(Phrase::SummaryDamagedStatus.with("line", line).with("file", &evidence.files[file]));
+        sentences.push(phrase::SummaryDamagedStatus.with("line", line).with("file", &evidence.files[file]));
     }
     let detail = sentences.into_iter().reduce(|first, second| join_sentences(first, Some(second)));
 
@@ -111,33 +112,33 @@ fn headline_and_detail(cluster: &Cluster<'_>, zone: i64) -> (LocalizedText, Opti
 
 fn describe_shown(cluster: &Cluster<'_>, zone: i64) -> (LocalizedText, Option<LocalizedText>) {
     let Some(claim) = &cluster.verdict.last_quorum else {
-        return (Phrase::SummaryLoggedUnlisted.into(), describe_logged_role(cluster, zone));
+        return (phrase::SummaryLoggedUnlisted.into(), describe_logged_role(cluster, zone));
     };
     if claim.members.is_empty() {
-        return (Phrase::SummaryUnlisted.into(), None);
+        return (phrase::SummaryUnlisted.into(), None);
     }
 
     let headline = if claim.is_from_log() {
-        describe_logged_quorum(Phrase::SummaryLogged, claim, zone)
+        describe_logged_quorum(phrase::SummaryLogged, claim, zone)
     } else {
-        Phrase::SummaryQuorum.with("quorum", describe_quorum(claim))
+        phrase::SummaryQuorum.with("quorum", describe_quorum(claim))
     };
     (headline, None)
 }
 
 fn describe_unstable(cluster: &Cluster<'_>) -> (LocalizedText, Option<LocalizedText>) {
     let storm_elections = &cluster.verdict.storm_elections;
-    let detail = last_listed_quorum(cluster).map(|claim| Phrase::SummaryLast.with("quorum", describe_quorum(claim)));
+    let detail = last_listed_quorum(cluster).map(|claim| phrase::SummaryLast.with("quorum", describe_quorum(claim)));
 
     // Without a storm in the logs, the evidence is weaker: a client's timeout, and rising epochs in status output,
     // which has no timestamps.
     if storm_elections.is_empty() && detail.is_some() {
-        return (Phrase::SummaryMayBeUnstable.into(), detail);
+        return (phrase::SummaryMayBeUnstable.into(), detail);
     }
 
     let start = storm_elections.first().and_then(|election| election.period).map(|period| period.first);
     let storm_duration_us = cluster.logs_end.zip(start).map_or(0, |(end, start)| end.since(start));
-    let headline = Phrase::SummaryUnstable
+    let headline = phrase::SummaryUnstable
         .with("count", storm_elections.len() as u64)
         .with("span", format_duration(storm_duration_us as f64 / 1e6));
     (headline, detail)
@@ -146,10 +147,10 @@ fn describe_unstable(cluster: &Cluster<'_>) -> (LocalizedText, Option<LocalizedT
 fn describe_lost(cluster: &Cluster<'_>, zone: i64) -> (LocalizedText, Option<LocalizedText>) {
     let (headline, detail) = match cluster.quorum() {
         Some(minority) => (
-            Phrase::SummaryMinority.with("count", minority.members.len() as u64),
+            phrase::SummaryMinority.with("count", minority.members.len() as u64),
             suggest_monitors_to_start(cluster, minority),
         ),
-        None => (Phrase::SummaryLost.into(), describe_lost_monitors(cluster, zone)),
+        None => (phrase::SummaryLost.into(), describe_lost_monitors(cluster, zone)),
     };
     let size = cluster.monmap_size().unwrap_or_default() as u64;
     (headline.with("size", size).with("needed", size / 2 + 1), detail)
@@ -167,7 +168,7 @@ fn describe_lost_monitors(cluster: &Cluster<'_>, zone: i64) -> Option<LocalizedT
     let down_count =
         cluster.monitors.iter().filter(|monitor| lost_monitors.contains(&monitor.name) && monitor.is_stopped()).count();
     let outside_count = lost_monitors.len() - down_count;
-    let counts_sentence = Phrase::SummaryTally.with("down", down_count as u64).with("outside", outside_count as u64);
+    let counts_sentence = phrase::SummaryTally.with("down", down_count as u64).with("outside", outside_count as u64);
     Some(join_sentences(counts_sentence, outage_sentence))
 }
 
@@ -175,19 +176,19 @@ fn describe_unknown(cluster: &Cluster<'_>, zone: i64) -> (LocalizedText, Option<
     if let Some(claim) = cluster.quorum()
         && claim.is_from_log()
     {
-        let headline = describe_logged_quorum(Phrase::SummaryClusterLog, claim, zone);
-        return (headline, Some(Phrase::SummaryMayHaveEnded.into()));
+        let headline = describe_logged_quorum(phrase::SummaryClusterLog, claim, zone);
+        return (headline, Some(phrase::SummaryMayHaveEnded.into()));
     }
     if let Some(peer) = cluster.monitors.iter().find_map(|monitor| monitor.quorum_reply()?.reporter.as_ref()) {
-        return (Phrase::SummaryReply.with("mon", name(peer)), Some(Phrase::SummaryMayHaveEnded.into()));
+        return (phrase::SummaryReply.with("mon", name(peer)), Some(phrase::SummaryMayHaveEnded.into()));
     }
 
     let ended_sentence =
-        last_listed_quorum(cluster).map(|claim| Phrase::SummaryEnded.with("quorum", describe_quorum(claim)));
+        last_listed_quorum(cluster).map(|claim| phrase::SummaryEnded.with("quorum", describe_quorum(claim)));
     if let Some(outage_sentence) = describe_outage(cluster, zone) {
-        return (outage_sentence, Some(join_sentences(Phrase::SummaryOthersUnknown.into(), ended_sentence)));
+        return (outage_sentence, Some(join_sentences(phrase::SummaryOthersUnknown.into(), ended_sentence)));
     }
-    (Phrase::DiagnosisUnsaid.into(), ended_sentence.or_else(|| describe_logged_role(cluster, zone)))
+    (phrase::DiagnosisUnsaid.into(), ended_sentence.or_else(|| describe_logged_role(cluster, zone)))
 }
 
 /// Returns the newest quorum, if its members are known. It may have ended.
@@ -198,12 +199,12 @@ fn last_listed_quorum<'a, 'b>(cluster: &'b Cluster<'a>) -> Option<&'b QuorumClai
 fn describe_outage(cluster: &Cluster<'_>, zone: i64) -> Option<LocalizedText> {
     let (monitors, start) = cluster.verdict.outage.as_ref()?;
     let duration = format_duration(cluster.logs_end?.since(*start) as f64 / 1e6);
-    Some(Phrase::SummaryOutage.with("mons", names(monitors)).with("span", duration).with("time", start.in_zone(zone)))
+    Some(phrase::SummaryOutage.with("mons", names(monitors)).with("span", duration).with("time", start.in_zone(zone)))
 }
 
 fn describe_logged_role(cluster: &Cluster<'_>, zone: i64) -> Option<LocalizedText> {
     let (observation, state) = cluster.verdict.in_quorum_evidence?;
-    let phrase = if state == State::Leader { Phrase::SummaryWasLeader } else { Phrase::SummaryWasPeon };
+    let phrase = if state == State::Leader { phrase::SummaryWasLeader } else { phrase::SummaryWasPeon };
     Some(phrase.with("mon", names(&observation.monitors)).with("time", format_time(observation, zone)))
 }
 
@@ -217,7 +218,7 @@ fn format_time(observation: &Observation, zone: i64) -> String {
 
 fn join_sentences(first: LocalizedText, second: Option<LocalizedText>) -> LocalizedText {
     match second {
-        Some(second) => Phrase::ReportSentences.with("first", first).with("second", second),
+        Some(second) => phrase::ReportSentences.with("first", first).with("second", second),
         None => first,
     }
 }
@@ -226,13 +227,13 @@ fn join_sentences(first: LocalizedText, second: Option<LocalizedText>) -> Locali
 fn describe_quorum(claim: &QuorumClaim<'_>) -> LocalizedText {
     let peons: Vec<&String> = claim.members.iter().filter(|member| Some(member.as_str()) != claim.leader).collect();
     let members = match claim.leader {
-        Some(leader) if peons.is_empty() => Phrase::SummaryLeadsAlone.with("leader", name(leader)),
-        Some(leader) => Phrase::SummaryLeads.with("leader", name(leader)).with("peons", names(&peons)),
+        Some(leader) if peons.is_empty() => phrase::SummaryLeadsAlone.with("leader", name(leader)),
+        Some(leader) => phrase::SummaryLeads.with("leader", name(leader)).with("peons", names(&peons)),
         None => names(claim.members),
     };
 
     match claim.size {
-        Some(size) => Phrase::SummaryCount
+        Some(size) => phrase::SummaryCount
             .with("count", claim.members.len() as u64)
             .with("size", size as u64)
             .with("members", members),
@@ -248,7 +249,7 @@ fn suggest_monitors_to_start(cluster: &Cluster<'_>, minority: &QuorumClaim<'_>) 
     let majority = minority.size? / 2 + 1;
     match majority.saturating_sub(minority.members.len()) {
         count if count >= missing_monitors.len() => None,
-        1 => Some(Phrase::SummaryStartAny.with("mons", join_names(&missing_monitors, Phrase::ListOr))),
-        count => Some(Phrase::SummaryStartSome.with("count", count as u64).with("mons", names(&missing_monitors))),
+        1 => Some(phrase::SummaryStartAny.with("mons", join_names(&missing_monitors, phrase::ListOr))),
+        count => Some(phrase::SummaryStartSome.with("count", count as u64).with("mons", names(&missing_monitors))),
     }
 }

@@ -19,6 +19,7 @@ use crate::evidence::warnings::file_warnings;
 use crate::evidence::{Reader, Reading};
 use crate::findings::Options;
 use crate::findings::observed::has_unrelated_monitors;
+use crate::phrase;
 use crate::report::diagnosis_line::applicable_guides;
 use crate::report::{Report, full_reports};
 use crate::shell::Method;
@@ -75,7 +76,7 @@ impl Session {
         if has_no_ceph_data || is_addition_useless(&input.evidence, first_new_file_index, &problems) {
             warnings.extend(problems);
             if warnings.is_empty() {
-                warnings.push(lang.owned(Phrase::RecordedNothing));
+                warnings.push(lang.owned(phrase::RecordedNothing));
             }
             return Outcome::Refused(warnings);
         }
@@ -89,7 +90,7 @@ impl Session {
 fn scenario_outcome(scenario: &Scenario, file_count: usize, lang: Lang) -> Outcome {
     let mut remarks: Vec<String> = scenario.import_remarks.iter().map(|remark| remark.text(lang)).collect();
     if file_count > 1 {
-        remarks.push(Phrase::CaseOneScenario.with("count", file_count as u64).text(lang));
+        remarks.push(phrase::CaseOneScenario.with("count", file_count as u64).text(lang));
     }
     Outcome::Scenario { text: scenario.to_text(), remarks }
 }
@@ -155,7 +156,7 @@ fn build_case(
     // The warnings can contain real names, so the anonymized variant says only that there are some.
     named_variant.warnings = list_warnings(&input, warnings, lang);
     if !named_variant.warnings.is_empty() {
-        anonymous_variant.warnings.push(lang.owned(Phrase::CaseIncomplete));
+        anonymous_variant.warnings.push(lang.owned(phrase::CaseIncomplete));
     }
 
     let guides = applicable_guides(report).map(|title| Guide { title: lang.owned(title), blocks: load_guide(title) });
@@ -180,7 +181,7 @@ fn list_warnings(input: &Reading, session_warnings: Vec<String>, lang: Lang) -> 
     }
 
     if has_unrelated_monitors(&input.evidence) {
-        warnings.push(lang.owned(Phrase::CaseMixed));
+        warnings.push(lang.owned(phrase::CaseMixed));
     }
     warnings
 }
@@ -309,7 +310,7 @@ fn scenario_from_logs(input: &Reading, lang: Lang) -> Option<Scenario> {
         }
     }
 
-    scenario.title = Phrase::LogsLikeThis.with("mons", scenario.monitors.len() as u64).text(lang);
+    scenario.title = phrase::LogsLikeThis.with("mons", scenario.monitors.len() as u64).text(lang);
     Some(scenario)
 }
 
@@ -330,15 +331,15 @@ fn read_files(evidence: &Evidence, log_run: &Run) -> Vec<String> {
 fn summarize_input(files: &[String], log_run: &Run, lang: Lang) -> String {
     let files_text = match files.len() {
         ..=MAX_NAMED_FILES => lang.list(files),
-        count => Phrase::CaseFileCount.with("count", count as u64).text(lang),
+        count => phrase::CaseFileCount.with("count", count as u64).text(lang),
     };
     let summary = match (log_run.from, log_run.to) {
         (Some(from), Some(to)) if !log_run.is_empty() => {
             let line_count: u64 = log_run.files.iter().map(|file| file.lines).sum();
             let format_time = |at: Instant| if from.date() == to.date() { at.time_of_day() } else { at.date() };
-            Phrase::CaseReadLogs.with("lines", line_count).with("from", format_time(from)).with("to", format_time(to))
+            phrase::CaseReadLogs.with("lines", line_count).with("from", format_time(from)).with("to", format_time(to))
         }
-        _ => Phrase::CaseRead.into(),
+        _ => phrase::CaseRead.into(),
     };
     summary.with("files", files_text).text(lang)
 }
@@ -352,7 +353,7 @@ fn list_assumptions(scenario: &Scenario, lang: Lang) -> Vec<String> {
     {
         let [observed_name, simulated_name] =
             [observed_leader, simulated_leader].map(|mon| format!("mon.{}", scenario.monitors[mon.index()].name));
-        remarks.push(Phrase::GivenLed.with("led", observed_name).with("leads", simulated_name));
+        remarks.push(phrase::GivenLed.with("led", observed_name).with("leads", simulated_name));
     }
     remarks.iter().map(|remark| remark.text(lang)).collect()
 }

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::recording::time_of;
 use crate::evidence::logs::{Line, Run};
 use crate::findings::{Confidence, LearnMore, MonitorStatus, NextStep, Options, Quote, Severity};
+use crate::phrase;
 use crate::report::Report;
 use crate::report::events::Event;
 
@@ -63,7 +64,7 @@ impl Entry {
 
     /// Returns a label such as `Evidence (3)` or `Evidence (50 of 312)`.
     pub fn evidence_label(&self, lang: Lang) -> String {
-        let phrase = if self.line_count > self.evidence.len() { Phrase::CaseSomeQuotes } else { Phrase::CaseQuotes };
+        let phrase = if self.line_count > self.evidence.len() { phrase::CaseSomeQuotes } else { phrase::CaseQuotes };
         phrase.with("count", self.evidence.len() as u64).with("total", self.line_count as u64).text(lang)
     }
 }
@@ -113,11 +114,11 @@ impl CaseReport {
 
         let date_range = format_date_range(from, context.log_run.to, lang);
         let with_date = |phrase: Phrase| phrase.with("date", &date_range).with("elections", election_summary);
-        self.elections = Some(with_date(Phrase::EventsDated).text(lang));
+        self.elections = Some(with_date(phrase::EventsDated).text(lang));
 
         if !context.has_status {
             let main_cause = self.findings.first().map_or("", |finding| &finding.title);
-            let headline = with_date(Phrase::CaseHeadline).with("cause", main_cause).text(lang);
+            let headline = with_date(phrase::CaseHeadline).with("cause", main_cause).text(lang);
             self.headline = Some(headline.trim_end().to_owned());
         }
     }
@@ -126,7 +127,7 @@ impl CaseReport {
 /// Formats a date range as `2026-11-23` or `2026-11-23 to 2026-11-25`.
 fn format_date_range(from: Instant, to: Option<Instant>, lang: Lang) -> String {
     let [from, to] = [from, to.unwrap_or(from)].map(Instant::date);
-    if from == to { from } else { Phrase::LogsTo.with("from", from).with("to", to).text(lang) }
+    if from == to { from } else { phrase::LogsTo.with("from", from).with("to", to).text(lang) }
 }
 
 impl ReportContext<'_> {

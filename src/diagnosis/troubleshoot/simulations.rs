@@ -5,9 +5,10 @@ use monscope_core::experiment::{NO_LEADER_AT, match_imported_status};
 use monscope_core::mon::MonId;
 use monscope_core::scenario::{Origin, PLACEHOLDER_FSID, Scenario};
 use monscope_core::sim::Starts;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use serde::{Deserialize, Serialize};
 
+use crate::phrase;
 use crate::report::Report;
 use crate::report::diagnosis_line::{Show, SuggestedRuns};
 
@@ -39,8 +40,8 @@ impl Simulation {
     pub(super) fn from_logs(scenario: &Scenario, lang: Lang) -> Self {
         Self {
             kind: SimulationKind::Logs,
-            label: lang.owned(Phrase::CaseLikeLogs),
-            result: Some(lang.owned(Phrase::CaseLikeLogsResult)),
+            label: lang.owned(phrase::CaseLikeLogs),
+            result: Some(lang.owned(phrase::CaseLikeLogsResult)),
             scenario: scenario.to_text(),
             at_ms: opening_time(scenario).as_micros() / 1_000,
         }
@@ -53,8 +54,8 @@ impl Simulation {
             match_imported_status(&mut observed_scenario).map_or(NO_LEADER_AT, |(start_time, _)| start_time);
         Self {
             kind: SimulationKind::Cluster,
-            label: lang.owned(Phrase::CaseCluster),
-            result: Some(lang.owned(Phrase::CaseClusterResult)),
+            label: lang.owned(phrase::CaseCluster),
+            result: Some(lang.owned(phrase::CaseClusterResult)),
             scenario: observed_scenario.to_text(),
             at_ms: start_time.as_micros().div_ceil(1_000),
         }
@@ -84,7 +85,7 @@ pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> V
         // so a simulated start always succeeds.
         let needs_start =
             scenario.monitors.iter().any(|spec| spec.name == absent_mon.mon && spec.starts == Starts::Down);
-        let caveat = needs_start.then(|| lang.owned(Phrase::CaseAssumesFixed));
+        let caveat = needs_start.then(|| lang.owned(phrase::CaseAssumesFixed));
         simulations.push(Simulation::new(SimulationKind::Monitor, replay, caveat));
     }
 

@@ -11,7 +11,6 @@ use std::rc::Rc;
 
 use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::text::Phrase;
 use monscope_view::page_url::{Mode, PageUrl};
 use web_sys::Element;
 use yew::prelude::*;
@@ -41,6 +40,7 @@ use super::story::{Course, PracticeView, PresenterText, Story};
 use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{SimulationBanner, Troubleshoot};
 use super::{panels, story, troubleshoot};
+use crate::phrase;
 use first_screen::use_first_screen;
 use focus::{FocusTracker, use_focus_retention};
 use layout::{CaptionPlace, ColumnContent, Layout};
@@ -119,7 +119,7 @@ pub(crate) fn App(props: &AppProps) -> Html {
     let onkeydown = page.callback(move |page, event| keyboard::on_key(page, event, focus.is_keyboard_focus()));
 
     let content = html! {
-        <section class="monscope" aria-label={page.lang.text(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
+        <section class="monscope" aria-label={page.lang.text(phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
             ref={root}
             data-theme={page.theme_name()}
             data-layout={layout.main_areas(&page).attribute_value()}
@@ -182,7 +182,7 @@ pub(crate) fn App(props: &AppProps) -> Html {
             { render_dialog(&page, standalone) }
             <PrintSheet {standalone} />
             if page.is_dragging {
-                <div class="drop"><p>{ page.lang.text(Phrase::PasteDrop) }</p></div>
+                <div class="drop"><p>{ page.lang.text(phrase::PasteDrop) }</p></div>
             }
         </section>
     };
@@ -330,7 +330,7 @@ fn on_monitor(page: &PageHandle, mon: MonId) {
 
 fn on_monitor_in_run(page: &PageHandle, mon: MonId) {
     if page.run.is_recorded() {
-        page.notify(false, page.lang.plain(Phrase::RealReadOnly));
+        page.notify(false, page.lang.plain(phrase::RealReadOnly));
         return;
     }
     if page.run.story().is_question_open() && page.tool == Tool::Select {
@@ -360,7 +360,7 @@ fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
 fn render_start_button(page: &PageHandle) -> Html {
     html! {
         <button type="button" class="solid start-run" onclick={page.callback(|page, _| page.run.set_playing(true))}>
-            { icon::PLAY.view() }{ page.lang.text(Phrase::PageStart) }
+            { icon::PLAY.view() }{ page.lang.text(phrase::PageStart) }
         </button>
     }
 }

@@ -2,10 +2,12 @@
 
 use js_sys::{Array, BigInt, Object};
 use monscope_core::scenario::syntax::{DEPTH_MAX, Data, DocError, Field, Number, Position, Value};
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
+
+use crate::phrase;
 
 /// Serializes to a JSON-compatible value: maps become plain objects, and `None` becomes `null`.
 pub(crate) fn to_js(value: &impl Serialize) -> JsValue {
@@ -23,7 +25,7 @@ pub(crate) fn from_js(value: &JsValue) -> Result<Value, DocError> {
 /// Converts a value recursively. `path`, such as `monitors[0].name`, identifies it in errors.
 fn convert_at_path(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError> {
     if depth > DEPTH_MAX {
-        return Err(error_at(path, Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
+        return Err(error_at(path, phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
     }
 
     if let Some(text) = value.as_string() {
@@ -51,7 +53,7 @@ fn convert_at_path(value: &JsValue, path: &str, depth: usize) -> Result<Value, D
     }
 
     let type_name = value.js_typeof().as_string().unwrap_or_default();
-    Err(error_at(path, Phrase::CallPlain.with("kind", type_name)))
+    Err(error_at(path, phrase::CallPlain.with("kind", type_name)))
 }
 
 fn convert_number(number: f64, path: &str) -> Result<Value, DocError> {
@@ -60,7 +62,7 @@ fn convert_number(number: f64, path: &str) -> Result<Value, DocError> {
     // Format in JavaScript, because Rust's float formatting adds 5 kB to the wasm.
     let number_text = number.to_string_with_radix(10).map(String::from).unwrap_or_default();
     let parsed_number = Number::parse(&number_text).map(Value::from);
-    parsed_number.ok_or_else(|| error_at(path, Phrase::CallNumber.with("number", number_text)))
+    parsed_number.ok_or_else(|| error_at(path, phrase::CallNumber.with("number", number_text)))
 }
 
 fn convert_array(array: &Array, path: &str, depth: usize) -> Result<Value, DocError> {

@@ -1,10 +1,12 @@
 //! A function's lines, with its calls and routine checks expandable in place.
 
 use monscope_core::scenario::gallery::Entry;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::panels::code::{CodeFunction, CodeLine};
 use monscope_view::wording::branch_texts;
 use yew::prelude::*;
+
+use crate::phrase;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ListingProps {
@@ -64,13 +66,13 @@ fn checks_row(group: &[CodeLine], index: usize, open_checks: &UseStateHandle<Vec
     let is_check =
         |line: &&CodeLine| line.indent == 0 && (!line.condition.is_empty() || line.action.starts_with("assert"));
     let label = match group.iter().filter(is_check).count() {
-        1 => lang.owned(Phrase::CodeCheck),
-        count => Phrase::CodeChecks.with("n", count as u64).text(lang),
+        1 => lang.owned(phrase::CodeCheck),
+        count => phrase::CodeChecks.with("n", count as u64).text(lang),
     };
     let is_reached = group[0].is_reached;
 
     let content = html! {
-        <><span>{ label }</span>{ " " }if is_reached { <em>{ lang.text(Phrase::CodePassed) }</em> }</>
+        <><span>{ label }</span>{ " " }if is_reached { <em>{ lang.text(phrase::CodePassed) }</em> }</>
     };
     html! {
         <li key={format!("checks {index}")} class={is_reached.then_some("reached")}>
@@ -110,7 +112,7 @@ fn story_link(props: &ListingProps, index: usize) -> Option<Html> {
     Some(html! {
         <p class="rule-link">
             <button type="button" class="text-button" onclick={on_story.reform(move |_| story)}>
-                { props.lang.text(Phrase::CodeWhyRule) }
+                { props.lang.text(phrase::CodeWhyRule) }
             </button>
         </p>
     })
@@ -133,11 +135,11 @@ fn toggle(open_lines: &UseStateHandle<Vec<usize>>, index: usize, content: Html) 
 
 fn line_content(line: &CodeLine, omitted_keyword: &str, has_run: bool, lang: Lang) -> Html {
     let answer = match line.answer {
-        Some(true) => lang.text(Phrase::WhyYes),
-        Some(false) => lang.text(Phrase::WhyNo),
+        Some(true) => lang.text(phrase::WhyYes),
+        Some(false) => lang.text(phrase::WhyNo),
         None => "",
     };
-    let result = if line.has_failed { lang.text(Phrase::CodeAssertionFailed) } else { &line.result };
+    let result = if line.has_failed { lang.text(phrase::CodeAssertionFailed) } else { &line.result };
     let notes: Vec<&str> = [&line.values, answer, result].into_iter().filter(|note| !note.is_empty()).collect();
 
     // The branches' sentences explain a line in the reader's language.
@@ -155,12 +157,12 @@ fn line_content(line: &CodeLine, omitted_keyword: &str, has_run: bool, lang: Lan
             { " " }
             // The line exists only while this rule is off.
             if let Some((rule, true)) = line.rule {
-                <mark>{ Phrase::CodeRuleOff.with("rule", rule.name()).text(lang) }</mark>{ " " }
+                <mark>{ phrase::CodeRuleOff.with("rule", rule.name()).text(lang) }</mark>{ " " }
             }
             if !notes.is_empty() {
                 <em class={line.has_failed.then_some("c-fault")}>{ notes.join(" · ") }</em>
             } else if has_run && !line.is_reached && !line.is_taken {
-                <small>{ lang.text(Phrase::CodeNotRun) }</small>
+                <small>{ lang.text(phrase::CodeNotRun) }</small>
             }
         </>
     }

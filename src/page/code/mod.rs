@@ -16,6 +16,7 @@ use super::browser::icon;
 use super::stage::svg;
 use super::state::{RunHandle, use_run};
 use super::widgets::icon_button;
+use crate::phrase;
 pub(crate) use listing::Listing;
 
 #[derive(PartialEq, Properties)]
@@ -42,7 +43,7 @@ pub(crate) fn DecisionView(props: &DecisionProps) -> Html {
     });
 
     let Some(decision) = &*decision else {
-        return html! { <p class="decision dim">{ about_monitor(Phrase::CodeNoDecision, run, mon, lang) }</p> };
+        return html! { <p class="decision dim">{ about_monitor(phrase::CodeNoDecision, run, mon, lang) }</p> };
     };
     let render_function = |(index, root): (usize, &CodeFunction)| {
         let key = format!("{event:?} {function:?} {index}");
@@ -69,7 +70,7 @@ fn foldable_variables(variables: &[FieldChange], is_open: UseStateHandle<bool>, 
     html! {
         if !variables.is_empty() {
             <button type="button" class="fold-variables" aria-expanded={aria_expanded} {onclick}>
-                { lang.text(Phrase::CodeVariables) }{ icon::DOWN.view() }
+                { lang.text(phrase::CodeVariables) }{ icon::DOWN.view() }
             </button>
             { variable_table(variables) }
         }
@@ -116,13 +117,13 @@ fn CallStack(CallStackProps { root, function, lang, on_story }: &CallStackProps)
 
     html! {
         <>
-            <p class="call-stack" role="group" aria-label={lang.text(Phrase::CodeCallStack)}>
+            <p class="call-stack" role="group" aria-label={lang.text(phrase::CodeCallStack)}>
                 if stack.len() > 1 {
                     { for stack.iter().enumerate().skip(caller_depth).map(render_frame) }
                 } else {
                     <b>{ &root.signature }</b>
                 }
-                if root.is_pseudocode { <small>{ lang.text(Phrase::CodePseudocode) }</small> }
+                if root.is_pseudocode { <small>{ lang.text(phrase::CodePseudocode) }</small> }
             </p>
             <Listing key={shown_depth} function={stack[shown_depth].clone()} lang={*lang} on_story={on_story.clone()} />
         </>
@@ -167,8 +168,8 @@ pub(crate) fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
         let announcement = announcement.setter();
         Callback::from(move |_: MouseEvent| {
             let (target, failure_message) = run.with_player(|player| match direction {
-                Direction::Forward => (player.decision_after(mon, event), Phrase::CodeNoNext),
-                Direction::Back => (player.decision_before(mon, event), Phrase::CodeNoPrevious),
+                Direction::Forward => (player.decision_after(mon, event), phrase::CodeNoNext),
+                Direction::Back => (player.decision_before(mon, event), phrase::CodeNoPrevious),
             });
             if let Some(target) = target
                 && on_step.emit(target)
@@ -186,9 +187,9 @@ pub(crate) fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
     html! {
         <>
             <span class="decision-buttons">
-                { icon_button(icon::BACK, lang.text(Phrase::CodePrevious), on_previous) }
+                { icon_button(icon::BACK, lang.text(phrase::CodePrevious), on_previous) }
                 <button type="button" class="line" onclick={on_next}>
-                    <span>{ lang.text(Phrase::CodeNext) }</span>{ icon::STEP.view() }
+                    <span>{ lang.text(phrase::CodeNext) }</span>{ icon::STEP.view() }
                 </button>
             </span>
             <p class="decision-status" aria-live="polite">

@@ -12,15 +12,16 @@ use yew::prelude::*;
 use super::overlays;
 use crate::browser::{Icon, icon};
 use crate::dialogs::share;
-use crate::navigation::{self, SavedRun};
+use crate::navigation::SavedRun;
 use crate::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page, use_run};
 use crate::widgets::{MenuButton, icon_button, link, menu_item, with_shortcut};
+use crate::{navigation, phrase};
 
 /// Renders a button that summarizes the run and opens its settings.
 fn settings_button(page: &PageHandle) -> Html {
     let lang = page.lang;
     let run_details = page.run.with_player(|player| facts(player.scenario(), lang));
-    let label = Phrase::SetOpen.with("facts", run_details.join(" · ")).text(lang);
+    let label = phrase::SetOpen.with("facts", run_details.join(" · ")).text(lang);
     let [summary @ .., _seed] = run_details;
     html! {
         <button type="button" class="facts" aria-label={label.clone()} title={label}
@@ -34,7 +35,7 @@ fn settings_button(page: &PageHandle) -> Html {
 /// Renders the simulated release. The style sheet hides it while the settings button shows its summary.
 fn release_label(page: &PageHandle) -> Html {
     let name = page.run.with_player(|player| player.scenario().release_name());
-    let title = Phrase::SimulatedRelease.with("release", &name).text(page.lang);
+    let title = phrase::SimulatedRelease.with("release", &name).text(page.lang);
     html! { <span class="release" {title}>{ name }</span> }
 }
 
@@ -58,8 +59,8 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     let shows_simulation = page.view == View::Run && !page.run.is_recorded();
     let shows_experiments = shows_simulation && !props.in_story && page.parts.has_all();
     let (theme_label, theme_icon) = theme_label_and_icon(page.theme);
-    let help = lang.text(Phrase::PageHelp);
-    let other_lang_tag = lang.text(Phrase::PageSwitchTag);
+    let help = lang.text(phrase::PageHelp);
+    let other_lang_tag = lang.text(phrase::PageSwitchTag);
 
     let toggled_experiment = if page.experiment.is_some() { None } else { Some(page.last_experiment) };
     let toggle_experiments = page.on_click(Change::Experiment(toggled_experiment));
@@ -90,38 +91,38 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             }
             if shows_experiments {
                 <button type="button" class="wide unfold" aria-expanded={page.experiment.is_some().to_string()}
-                    onclick={toggle_experiments.clone()}>{ lang.text(Phrase::ExperimentsTitle) }</button>
+                    onclick={toggle_experiments.clone()}>{ lang.text(phrase::ExperimentsTitle) }</button>
             }
             if shows_simulation {
-                <MenuButton menu={Menu::Overlays} name={lang.text(Phrase::OverlayMenu)} icon={icon::LAYERS}
+                <MenuButton menu={Menu::Overlays} name={lang.text(phrase::OverlayMenu)} icon={icon::LAYERS}
                     class="wide overlays">{ overlays::menu_items(page) }</MenuButton>
             }
             { share::menu(page) }
             <span class="wide">
                 if props.standalone {
                     <button type="button" lang={other_lang_tag} onclick={switch_language.clone()}>
-                        { lang.text(Phrase::PageSwitchName) }</button>
+                        { lang.text(phrase::PageSwitchName) }</button>
                 }
                 { icon_button(theme_icon, lang.text(theme_label), cycle_theme.clone()) }
                 <button type="button" class="icon-only" aria-label={help} title={with_shortcut(lang, help, "?")}
                     aria-keyshortcuts="?" onclick={open_help.clone()}>{ icon::HELP.view() }</button>
             </span>
-            <MenuButton menu={Menu::More} name={lang.text(Phrase::NavMore)} icon={icon::MORE} class="narrow">
+            <MenuButton menu={Menu::More} name={lang.text(phrase::NavMore)} icon={icon::MORE} class="narrow">
                 { resume_item.map(|(label, onclick)| menu_item(&label, onclick)) }
                 if shows_settings_button {
-                    { menu_item(lang.text(Phrase::SetTitle), page.on_click(Change::ShowSettings(true))) }
+                    { menu_item(lang.text(phrase::SetTitle), page.on_click(Change::ShowSettings(true))) }
                 }
                 if shows_experiments {
-                    { menu_item(lang.text(Phrase::ExperimentsTitle), toggle_experiments) }
+                    { menu_item(lang.text(phrase::ExperimentsTitle), toggle_experiments) }
                 }
                 if props.standalone {
-                    { menu_item(lang.text(Phrase::PageSwitchName), switch_language) }
+                    { menu_item(lang.text(phrase::PageSwitchName), switch_language) }
                 }
                 { menu_item(lang.text(theme_label), cycle_theme) }
                 { menu_item(help, open_help) }
                 if shows_simulation {
-                    <div role="group" aria-label={lang.text(Phrase::OverlayMenu)}>
-                        <span aria-hidden="true">{ lang.text(Phrase::OverlayMenu) }</span>
+                    <div role="group" aria-label={lang.text(phrase::OverlayMenu)}>
+                        <span aria-hidden="true">{ lang.text(phrase::OverlayMenu) }</span>
                         { overlays::menu_items(page) }
                     </div>
                 }
@@ -131,7 +132,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
 }
 
 fn resume_label_and_callback(page: &PageHandle, saved_run: Rc<SavedRun>) -> (String, Callback<MouseEvent>) {
-    let label = Phrase::NavLastRun.with("title", title(&saved_run.scenario, page.lang)).text(page.lang);
+    let label = phrase::NavLastRun.with("title", title(&saved_run.scenario, page.lang)).text(page.lang);
     let onclick = page.callback(move |page, _| navigation::open_last_run(page, &saved_run));
     (label, onclick)
 }
@@ -139,7 +140,7 @@ fn resume_label_and_callback(page: &PageHandle, saved_run: Rc<SavedRun>) -> (Str
 fn home_link(page: &PageHandle, standalone: bool) -> Html {
     let url = share::page_url(standalone, &PageUrl::default());
     let go_home = page.callback(|page, ()| navigation::go_home(page));
-    let brand = html! { <>{ icon::logo() }<span>{ page.lang.text(Phrase::PageName) }</span></> };
+    let brand = html! { <>{ icon::logo() }<span>{ page.lang.text(phrase::PageName) }</span></> };
     link(url, None, go_home, brand)
 }
 
@@ -157,7 +158,7 @@ fn mode_links(page: &PageHandle, standalone: bool) -> Html {
 
     // Use `<nav>` only on the standalone page: an embedded element must not add a landmark to its host page.
     if standalone {
-        html! { <nav aria-label={page.lang.text(Phrase::NavLabel)}>{ items }</nav> }
+        html! { <nav aria-label={page.lang.text(phrase::NavLabel)}>{ items }</nav> }
     } else {
         items
     }
@@ -165,8 +166,8 @@ fn mode_links(page: &PageHandle, standalone: bool) -> Html {
 
 const fn theme_label_and_icon(theme: Theme) -> (Phrase, Icon) {
     match theme {
-        Theme::Auto => (Phrase::PageThemeAuto, icon::THEME),
-        Theme::Light => (Phrase::PageThemeLight, icon::SUN),
-        Theme::Dark => (Phrase::PageThemeDark, icon::MOON),
+        Theme::Auto => (phrase::PageThemeAuto, icon::THEME),
+        Theme::Light => (phrase::PageThemeLight, icon::SUN),
+        Theme::Dark => (phrase::PageThemeDark, icon::MOON),
     }
 }

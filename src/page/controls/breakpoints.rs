@@ -8,14 +8,15 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::browser::icon;
+use crate::phrase;
 use crate::state::{Change, PageHandle, RunHandle};
 use crate::widgets::icon_button;
 
 /// The label and condition of each common breakpoint.
 const PRESETS: [(Phrase, &str); 3] = [
-    (Phrase::StopElected, "never leader none"),
-    (Phrase::StopLost, "never leaders >= 1"),
-    (Phrase::StopTwo, "leaders >= 2"),
+    (phrase::StopElected, "never leader none"),
+    (phrase::StopLost, "never leaders >= 1"),
+    (phrase::StopTwo, "leaders >= 2"),
 ];
 
 /// The prefix of the breakpoint condition that matches any decision by one monitor. The monitor's initial rank follows,
@@ -38,7 +39,7 @@ pub(crate) fn toggle_button(page: &PageHandle) -> Html {
         <button type="button" class={classes!("chip", (count > 0).then_some("act"))}
             aria-expanded={page.shows_breakpoints.to_string()}
             onclick={page.on_click(Change::ShowBreakpoints(!page.shows_breakpoints))}>
-            { page.lang.text(Phrase::StopWhen) }
+            { page.lang.text(phrase::StopWhen) }
             if count > 0 { <b>{ count }</b> }
         </button>
     }
@@ -52,7 +53,7 @@ pub(crate) fn breakpoint_label(run: &RunHandle, lang: Lang, condition: &str) -> 
 
     let mon_name = run.with_player(|player| watched_monitor_name(player, condition));
     match mon_name {
-        Some(mon_name) => Phrase::StopDecides.with("mon", &mon_name).text(lang),
+        Some(mon_name) => phrase::StopDecides.with("mon", &mon_name).text(lang),
         None => condition.to_owned(),
     }
 }
@@ -93,8 +94,8 @@ fn preset_buttons(page: &PageHandle, presets: &[String]) -> Html {
         }
     };
     html! {
-        <span class="plain" role="group" aria-label={page.lang.text(Phrase::StopWhen)}>
-            { page.lang.text(Phrase::StopWhen) }{ for presets.iter().map(render_button) }</span>
+        <span class="plain" role="group" aria-label={page.lang.text(phrase::StopWhen)}>
+            { page.lang.text(phrase::StopWhen) }{ for presets.iter().map(render_button) }</span>
     }
 }
 
@@ -114,18 +115,18 @@ pub(crate) fn view(page: &PageHandle) -> Html {
     html! {
         <form class="stops" {onsubmit}>
             { preset_buttons(page, &presets) }
-            <input type="text" aria-label={lang.text(Phrase::StopWhen)} list="stop-examples" size="26"
+            <input type="text" aria-label={lang.text(phrase::StopWhen)} list="stop-examples" size="26"
                 placeholder={EXAMPLE_CONDITIONS[0]} />
             <datalist id="stop-examples">
                 { for EXAMPLE_CONDITIONS.iter().map(|text| html! { <option value={*text} /> }) }
             </datalist>
-            <button class="line">{ lang.text(Phrase::StopAdd) }</button>
+            <button class="line">{ lang.text(phrase::StopAdd) }</button>
             <ul>{ custom_items }</ul>
-            <span class="loop" role="group" aria-label={lang.text(Phrase::TimeLoop)}>
-                { lang.text(Phrase::TimeLoop) }
+            <span class="loop" role="group" aria-label={lang.text(phrase::TimeLoop)}>
+                { lang.text(phrase::TimeLoop) }
                 <span class="choice">
-                    { loop_bound_button(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, set_loop_start) }
-                    { loop_bound_button(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, set_loop_end) }
+                    { loop_bound_button(phrase::TimeLoopFrom, phrase::TimeLoopBegins, set_loop_start) }
+                    { loop_bound_button(phrase::TimeLoopTo, phrase::TimeLoopEnds, set_loop_end) }
                 </span>
             </span>
         </form>
@@ -135,7 +136,7 @@ pub(crate) fn view(page: &PageHandle) -> Html {
 /// Renders each breakpoint that is not one of the `presets`, with a button that removes it.
 fn custom_items(page: &PageHandle, presets: &[String]) -> Html {
     let render_item = |index: usize, condition: &str| {
-        let remove_label = [page.lang.text(Phrase::StopRemove), " ", condition].concat();
+        let remove_label = [page.lang.text(phrase::StopRemove), " ", condition].concat();
         let on_remove = page.callback(move |page, _| page.run.remove_breakpoint(index));
         let label = breakpoint_label(&page.run, page.lang, condition);
         html! { <li class="chip"><code>{ label }</code>{ icon_button(icon::CROSS, &remove_label, on_remove) }</li> }

@@ -17,6 +17,7 @@ use crate::browser::keys::{block_shortcut, plain_key};
 use crate::browser::{SizeObserver, icon, use_element};
 use crate::experiments::what_if;
 use crate::panels::votes::vote_buttons;
+use crate::phrase;
 use crate::stage::ring::Ring;
 use crate::stage::svg::{glyph, line};
 use crate::state::{Change, Menu, PageHandle, use_page};
@@ -112,7 +113,7 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
                 onkeydown={page.callback(on_key)} onfocusout={close_on_blur(page, ".card")}>
                 <header>
                     <div id="menu-about">{ header }</div>
-                    <button type="button" class="icon-only" tabindex="-1" aria-label={lang.text(Phrase::PageClose)}
+                    <button type="button" class="icon-only" tabindex="-1" aria-label={lang.text(phrase::PageClose)}
                         onclick={page.on_click(Change::CloseMenu)}>{ icon::CROSS.view() }</button>
                 </header>
                 if items != Html::default() {
@@ -188,13 +189,13 @@ struct Content {
 
 fn message_list_content(page: &PageHandle, hovered_message_id: &UseStateHandle<Option<u32>>) -> Content {
     let lang = page.lang;
-    let label = lang.text(Phrase::MenuFlights);
+    let label = lang.text(phrase::MenuFlights);
     let (messages, hidden_count) =
         page.run.with_player(|player| flight::in_flight_rows(player, MAX_LISTED_MESSAGES, lang));
     let header = html! {
         <>
             <h2><span><b>{ label }</b></span></h2>
-            if messages.is_empty() { <p>{ lang.text(Phrase::FlightNone) }</p> }
+            if messages.is_empty() { <p>{ lang.text(phrase::FlightNone) }</p> }
         </>
     };
     Content { label: label.to_owned(), header, items: message_list(page, &messages, hidden_count, hovered_message_id) }
@@ -204,7 +205,7 @@ fn votes_content(page: &PageHandle, candidate: MonId) -> Content {
     let lang = page.lang;
     let (title, rows) = page.run.with_player(|player| match player.current_round(candidate) {
         Some(round) => (round_title(&round, player, lang), vote_rows(&round, player, lang)),
-        None => (lang.owned(Phrase::VotesRoundOver), Vec::new()),
+        None => (lang.owned(phrase::VotesRoundOver), Vec::new()),
     });
     Content {
         label: title.clone(),
@@ -216,7 +217,7 @@ fn votes_content(page: &PageHandle, candidate: MonId) -> Content {
 /// Returns the actions for a monitor, link, message or selection, or a notice if the target no longer exists.
 fn actions_content(page: &PageHandle, target: Menu) -> Content {
     let Some(menu) = build_menu(page, target) else {
-        let header = html! { <p>{ page.lang.text(Phrase::FlightGone) }</p> };
+        let header = html! { <p>{ page.lang.text(phrase::FlightGone) }</p> };
         return Content { label: String::new(), header, items: Html::default() };
     };
 
@@ -234,9 +235,9 @@ fn actions_content(page: &PageHandle, target: Menu) -> Content {
             if let Menu::Monitor(id) = target {
                 <div role="group">
                     if has_votes(page, id) {
-                        { submenu_button(page, Phrase::VotesLabel, Menu::Votes(id)) }
+                        { submenu_button(page, phrase::VotesLabel, Menu::Votes(id)) }
                     }
-                    { submenu_button(page, Phrase::NavMore, Menu::MonitorMore(id)) }
+                    { submenu_button(page, phrase::NavMore, Menu::MonitorMore(id)) }
                 </div>
             }
         </>
@@ -366,7 +367,7 @@ fn message_list(
         <>
             { for messages.iter().map(render_row) }
             if hidden_count > 0 {
-                <span class="reason">{ Phrase::WhyMore.with("n", hidden_count as u64).text(page.lang) }</span>
+                <span class="reason">{ phrase::WhyMore.with("n", hidden_count as u64).text(page.lang) }</span>
             }
         </>
     }

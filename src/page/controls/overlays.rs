@@ -2,10 +2,10 @@
 
 use monscope_core::mon::Edition;
 use monscope_core::scenario::Overlay;
-use monscope_core::text::Phrase;
 use yew::prelude::*;
 
 use crate::browser::icon;
+use crate::phrase;
 use crate::state::PageHandle;
 
 /// Renders a checkbox for each overlay. Toggling one leaves the menu open, so that overlays can be compared.
@@ -16,11 +16,11 @@ pub(super) fn menu_items(page: &PageHandle) -> Html {
     let render_checkbox = |overlay: Overlay| {
         let is_available = overlay != Overlay::Scores || edition == Edition::Modern;
         let label = match overlay {
-            Overlay::Monmap => Phrase::OverlayMonmap,
-            Overlay::Paxos => Phrase::OverlayPaxos,
-            Overlay::Leases => Phrase::OverlayLeases,
-            Overlay::Scores if is_available => Phrase::OverlayScores,
-            Overlay::Scores => Phrase::OverlayScoresUnavailable,
+            Overlay::Monmap => phrase::OverlayMonmap,
+            Overlay::Paxos => phrase::OverlayPaxos,
+            Overlay::Leases => phrase::OverlayLeases,
+            Overlay::Scores if is_available => phrase::OverlayScores,
+            Overlay::Scores => phrase::OverlayScoresUnavailable,
         };
         let onclick = page.callback(move |page, event: MouseEvent| {
             // Keep the click from reaching the menu, which would close and move the focus to its button.

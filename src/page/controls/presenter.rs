@@ -3,11 +3,11 @@
 use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
-use monscope_core::text::Phrase;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::{listen, use_element};
+use crate::phrase;
 use crate::state::{Change, use_page};
 
 const HIDE_DELAY_MS: u32 = 4_000;
@@ -20,9 +20,9 @@ pub(crate) fn PresenterHelp() -> Html {
 
     html! {
         <div class={classes!("presenter-help", is_pointer_idle.then_some("idle"))} ref={node}>
-            <p>{ page.lang.text(Phrase::PresentKeys) }</p>
+            <p>{ page.lang.text(phrase::PresentKeys) }</p>
             <button type="button" class="line" onclick={page.on_click(Change::SetPresenting(false))}>
-                { page.lang.text(Phrase::PresentExit) }</button>
+                { page.lang.text(phrase::PresentExit) }</button>
         </div>
     }
 }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::breakpoints;
 use crate::browser::icon;
+use crate::phrase;
 use crate::state::{Axis, Change, PageHandle};
 
 pub(crate) fn view(page: &PageHandle) -> Html {
@@ -30,10 +31,10 @@ pub(crate) fn view(page: &PageHandle) -> Html {
             if !is_recorded { { breakpoints::toggle_button(page) } }
             // Hide the scale selector in a comparison, where both runs share a linear scale.
             if page.for_second_run().is_none() {
-                <span class="choice scale" role="group" aria-label={lang.text(Phrase::StripScale)}>
-                    if !is_recorded { { scale_button(Axis::Phases, Phrase::PhasesLabel) } }
-                    { scale_button(Axis::Compressed, Phrase::StripSqueezed) }
-                    if is_recorded { { scale_button(Axis::ToScale, Phrase::StripReal) } }
+                <span class="choice scale" role="group" aria-label={lang.text(phrase::StripScale)}>
+                    if !is_recorded { { scale_button(Axis::Phases, phrase::PhasesLabel) } }
+                    { scale_button(Axis::Compressed, phrase::StripSqueezed) }
+                    if is_recorded { { scale_button(Axis::ToScale, phrase::StripReal) } }
                 </span>
             }
         </>
@@ -52,7 +53,7 @@ pub(crate) fn corner_buttons(page: &PageHandle) -> Html {
             if can_return {
                 <button type="button" class="chip"
                     onclick={page.callback(|page, _| page.run.return_to_abandoned_run())}>
-                    { page.lang.text(Phrase::TimeLeft) }</button>
+                    { page.lang.text(phrase::TimeLeft) }</button>
             }
         </div>
     }
@@ -60,11 +61,11 @@ pub(crate) fn corner_buttons(page: &PageHandle) -> Html {
 
 fn end_loop_button(page: &PageHandle, from: Time, to: Time) -> Html {
     let range_label = match page.run.recording() {
-        Some(recording) => Phrase::RecordedSection.with("from", recording.clock(from)).with("to", recording.clock(to)),
-        None => Phrase::TimeSection.with("from", tenths(from.as_micros())).with("to", tenths(to.as_micros())),
+        Some(recording) => phrase::RecordedSection.with("from", recording.clock(from)).with("to", recording.clock(to)),
+        None => phrase::TimeSection.with("from", tenths(from.as_micros())).with("to", tenths(to.as_micros())),
     };
     html! {
-        <button type="button" class="chip" title={page.lang.text(Phrase::TimeSectionEnd)}
+        <button type="button" class="chip" title={page.lang.text(phrase::TimeSectionEnd)}
             onclick={page.callback(|page, _| page.run.set_loop_range(None))}>
             { range_label.text(page.lang) }
             { icon::CROSS.view() }

@@ -10,21 +10,22 @@ use yew::prelude::*;
 
 use crate::browser::host::focus;
 use crate::browser::icon;
+use crate::phrase;
 use crate::stage::svg;
 use crate::state::{Change, Menu, PageHandle, Tool, use_page, use_run};
 use crate::widgets::{arrow_key_target, is_repeated_click, keep_focus, tooltip_text, with_shortcut};
 
 /// The tools with their labels and shortcuts. The first [`COMMON_TOOL_COUNT`] are always visible. Select has no button.
 pub(crate) const TOOLS: [(Tool, Phrase, &str); 9] = [
-    (Tool::Kill, Phrase::ToolKill, "K"),
-    (Tool::Restart, Phrase::ToolRestart, "R"),
-    (Tool::Partition, Phrase::ToolPartition, "G"),
-    (Tool::Exit, Phrase::ToolExit, "E"),
-    (Tool::Cut, Phrase::ToolCut, "C"),
-    (Tool::Pause, Phrase::ToolPause, "P"),
-    (Tool::Resume, Phrase::ToolResume, "Shift+P"),
-    (Tool::Enter, Phrase::ToolEnter, "Shift+E"),
-    (Tool::Select, Phrase::ToolSelect, "S"),
+    (Tool::Kill, phrase::ToolKill, "K"),
+    (Tool::Restart, phrase::ToolRestart, "R"),
+    (Tool::Partition, phrase::ToolPartition, "G"),
+    (Tool::Exit, phrase::ToolExit, "E"),
+    (Tool::Cut, phrase::ToolCut, "C"),
+    (Tool::Pause, phrase::ToolPause, "P"),
+    (Tool::Resume, phrase::ToolResume, "Shift+P"),
+    (Tool::Enter, phrase::ToolEnter, "Shift+E"),
+    (Tool::Select, phrase::ToolSelect, "S"),
 ];
 const COMMON_TOOL_COUNT: usize = 5;
 
@@ -70,15 +71,15 @@ fn offers_action(page: &PageHandle, action_name: &str) -> bool {
 /// Returns the hint that is shown for a tool before any monitor is picked.
 const fn default_hint(tool: Tool) -> Phrase {
     match tool {
-        Tool::Select => Phrase::HintSelect,
-        Tool::Kill => Phrase::HintKill,
-        Tool::Restart => Phrase::HintRestart,
-        Tool::Pause => Phrase::HintPause,
-        Tool::Cut => Phrase::HintCut,
-        Tool::Partition => Phrase::HintPartition,
-        Tool::Exit => Phrase::HintExit,
-        Tool::Resume => Phrase::HintResume,
-        Tool::Enter => Phrase::HintEnter,
+        Tool::Select => phrase::HintSelect,
+        Tool::Kill => phrase::HintKill,
+        Tool::Restart => phrase::HintRestart,
+        Tool::Pause => phrase::HintPause,
+        Tool::Cut => phrase::HintCut,
+        Tool::Partition => phrase::HintPartition,
+        Tool::Exit => phrase::HintExit,
+        Tool::Resume => phrase::HintResume,
+        Tool::Enter => phrase::HintEnter,
     }
 }
 
@@ -124,7 +125,7 @@ pub(crate) fn Toolbar(props: &ToolbarProps) -> Html {
     };
 
     html! {
-        <div class="tools" part="tools" role="toolbar" aria-label={lang.text(Phrase::ToolLabel)}>
+        <div class="tools" part="tools" role="toolbar" aria-label={lang.text(phrase::ToolLabel)}>
             { render_hint(page) }
             <div class="row" onkeydown={Callback::from(on_key)}>
                 <>{ for common_tools.iter().map(tool_button) }</>
@@ -132,9 +133,9 @@ pub(crate) fn Toolbar(props: &ToolbarProps) -> Html {
                     { for other_buttons }
                 } else {
                     <button type="button" class="unfold" tabindex="-1" aria-expanded={page.shows_all_tools.to_string()}
-                        aria-label={lang.text(Phrase::ToolMore)}
+                        aria-label={lang.text(phrase::ToolMore)}
                         onclick={page.on_click(Change::ShowAllTools(!page.shows_all_tools))}>
-                        <span>{ lang.text(Phrase::NavMore) }</span>{ icon::DOWN.view() }
+                        <span>{ lang.text(phrase::NavMore) }</span>{ icon::DOWN.view() }
                     </button>
                     if page.shows_all_tools {
                         <div class="more-tools">
@@ -171,9 +172,9 @@ fn fallback_tab_index(page: &PageHandle) -> &'static str {
 fn heal_button(page: &PageHandle) -> Html {
     html! {
         <button type="button" class="line" tabindex={fallback_tab_index(page)} aria-keyshortcuts={HEAL_KEY}
-            title={tooltip_text(page.lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
+            title={tooltip_text(page.lang, phrase::ToolHeal, HEAL_KEY, phrase::HintHeal)}
             onclick={page.callback(|page, _| page.apply(Action::Heal(None)))}>
-            { page.lang.text(Phrase::ToolHeal) }
+            { page.lang.text(phrase::ToolHeal) }
         </button>
     }
 }
@@ -182,9 +183,9 @@ fn message_list_button(page: &PageHandle) -> Html {
     html! {
         <button type="button" class="line" tabindex={fallback_tab_index(page)} aria-haspopup="menu"
             aria-keyshortcuts={MESSAGE_LIST_KEY}
-            title={tooltip_text(page.lang, Phrase::MenuFlights, MESSAGE_LIST_KEY, Phrase::HintFlights)}
+            title={tooltip_text(page.lang, phrase::MenuFlights, MESSAGE_LIST_KEY, phrase::HintFlights)}
             onclick={page.on_click(Change::OpenMenu(Menu::MessageList))}>
-            { page.lang.text(Phrase::MenuFlights) }
+            { page.lang.text(phrase::MenuFlights) }
         </button>
     }
 }
@@ -193,20 +194,20 @@ fn undo_button(page: &PageHandle) -> Html {
     let lang = page.lang;
     let description = undo_description(page);
     let aria_label = match &description {
-        Some(description) => Phrase::ToolUndoWhat.with("what", description).text(lang),
-        None => lang.owned(Phrase::ToolUndo),
+        Some(description) => phrase::ToolUndoWhat.with("what", description).text(lang),
+        None => lang.owned(phrase::ToolUndo),
     };
     let tooltip = if description.is_some() {
         with_shortcut(lang, &aria_label, UNDO_KEY)
     } else {
-        tooltip_text(lang, Phrase::ToolUndo, UNDO_KEY, Phrase::HintUndo)
+        tooltip_text(lang, phrase::ToolUndo, UNDO_KEY, phrase::HintUndo)
     };
 
     html! {
         <button type="button" class="undo" tabindex={fallback_tab_index(page)} aria-keyshortcuts={UNDO_KEY}
             aria-label={aria_label} title={tooltip} disabled={description.is_none()}
             onclick={page.callback(|page, _| page.undo())}>
-            { icon::UNDO.view() }<span>{ lang.text(Phrase::ToolUndo) }</span>
+            { icon::UNDO.view() }<span>{ lang.text(phrase::ToolUndo) }</span>
         </button>
     }
 }
@@ -229,8 +230,8 @@ fn render_hint(page: &PageHandle) -> Html {
     let picked_names: Vec<String> = page.picked_mons.iter().map(|id| page.for_inspected_run().full_name(*id)).collect();
     let fill_names = |phrase: Phrase| phrase.with("mons", lang.list(&picked_names)).line(lang);
     let text = match tool {
-        Tool::Cut if !picked_names.is_empty() => fill_names(Phrase::HintCutSecond),
-        Tool::Partition if !picked_names.is_empty() => fill_names(Phrase::HintPartitionSome),
+        Tool::Cut if !picked_names.is_empty() => fill_names(phrase::HintCutSecond),
+        Tool::Partition if !picked_names.is_empty() => fill_names(phrase::HintPartitionSome),
         tool => lang.plain(default_hint(tool)),
     };
 
@@ -244,11 +245,11 @@ fn render_hint(page: &PageHandle) -> Html {
             if can_partition {
                 <button type="button" class="solid"
                     onclick={page.callback(|page, _| page.for_inspected_run().partition(&page.picked_mons))}>
-                    { lang.text(Phrase::HintPartitionDo) }</button>
+                    { lang.text(phrase::HintPartitionDo) }</button>
             }
             if tool != Tool::Select {
                 <button type="button" class="line" onclick={page.on_click(Change::Tool(Tool::Select))}>
-                    { lang.text(Phrase::HintCancel) }</button>
+                    { lang.text(phrase::HintCancel) }</button>
             }
         </div>
     }

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::breakpoints::breakpoint_label;
 use super::timeline_options;
 use crate::browser::{Icon, icon, prefers_reduced_motion};
+use crate::phrase;
 use crate::stage::svg::provenance_mark;
 use crate::state::{Change, PageHandle, RunHandle, UpdateRate, use_page, use_run};
 use crate::widgets::{Slider, with_shortcut};
@@ -40,12 +41,12 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     let lang = page.lang;
     let is_recorded = page.run.is_recorded();
     let (play_label, play_icon) =
-        if page.run.is_playing() { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
+        if page.run.is_playing() { (phrase::TimePause, icon::PAUSE) } else { (phrase::TimePlay, icon::PLAY) };
     let play_button = playback_button(page, "solid", play_label, "Space", play_icon, toggle_playback);
     let clock = html! {
         <div class="when">
             <output class="clock" aria-live="off"
-                aria-label={lang.text(if is_recorded { Phrase::RecordedTime } else { Phrase::TimeNow })}>
+                aria-label={lang.text(if is_recorded { phrase::RecordedTime } else { phrase::TimeNow })}>
                 <span ref={props.clock.clone()}></span>
             </output>
             if let Some(state) = &props.state {
@@ -55,7 +56,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     };
 
     html! {
-        <div class="playback" role="group" aria-label={lang.text(Phrase::TimeLabel)}>
+        <div class="playback" role="group" aria-label={lang.text(phrase::TimeLabel)}>
             if is_recorded {
                 <div class="transport recorded">
                     { event_buttons(page, Some(play_button)) }{ clock }{ timeline_options::corner_buttons(page) }
@@ -81,12 +82,12 @@ fn time_menu(page: &PageHandle) -> Html {
     });
 
     html! {
-        <div class="time-menu" role="group" aria-label={lang.text(Phrase::RecordedControls)}>
+        <div class="time-menu" role="group" aria-label={lang.text(phrase::RecordedControls)}>
             <div>
                 { event_buttons(page, None) }
                 if page.parts.has_top_bar() {
                     <button type="button" class="line" onclick={page.on_click(Change::SetPresenting(true))}>
-                        { lang.text(Phrase::StoryPresent) }</button>
+                        { lang.text(phrase::StoryPresent) }</button>
                 }
             </div>
             { speed_slider(page) }
@@ -94,8 +95,8 @@ fn time_menu(page: &PageHandle) -> Html {
             if is_real_time || !page.run.story().is_followed() {
                 <div>
                     <button type="button" class={if is_real_time { "solid" } else { "line" }}
-                        aria-pressed={is_real_time.to_string()} title={lang.text(Phrase::PhasesRealTimeHint)}
-                        onclick={toggle_real_time}>{ lang.text(Phrase::PhasesRealTime) }</button>
+                        aria-pressed={is_real_time.to_string()} title={lang.text(phrase::PhasesRealTimeHint)}
+                        onclick={toggle_real_time}>{ lang.text(phrase::PhasesRealTime) }</button>
                     if is_real_time { { slow_down_checkbox(page) } }
                 </div>
             }
@@ -137,9 +138,9 @@ fn phase_row(page: &PageHandle, play_button: Html, caption: Option<Html>, clock:
     html! {
         <div class="phase-row">
             <div class="moves">
-                { playback_button(page, "icon-only", Phrase::PhasesPrevious, "B", icon::STEP_BACK, skip_back) }
+                { playback_button(page, "icon-only", phrase::PhasesPrevious, "B", icon::STEP_BACK, skip_back) }
                 { play_button }
-                { playback_button(page, "icon-only", Phrase::PhasesNext, "N", icon::STEP, skip_forward) }
+                { playback_button(page, "icon-only", phrase::PhasesNext, "N", icon::STEP, skip_forward) }
             </div>
             { caption.unwrap_or_default() }
             // A story starts and ends its own loops.
@@ -148,10 +149,10 @@ fn phase_row(page: &PageHandle, play_button: Html, caption: Option<Html>, clock:
             }
             { clock }
             if speed_milli != REAL_TIME_SPEED_MILLI {
-                <span class="speed-note">{ lang.text(Phrase::TimeSpeedLabel) }{ format_speed(speed_milli) }</span>
+                <span class="speed-note">{ lang.text(phrase::TimeSpeedLabel) }{ format_speed(speed_milli) }</span>
             }
             <button type="button" class="icon-only unfold" aria-expanded={page.shows_time_controls.to_string()}
-                aria-label={lang.text(Phrase::RecordedControls)} title={lang.text(Phrase::RecordedControls)}
+                aria-label={lang.text(phrase::RecordedControls)} title={lang.text(phrase::RecordedControls)}
                 onclick={page.on_click(Change::ShowTimeControls(!page.shows_time_controls))}>
                 { icon::MORE.view() }</button>
         </div>
@@ -164,15 +165,15 @@ fn event_buttons(page: &PageHandle, play_button: Option<Html>) -> Html {
     let step = |name, key, icon, action| playback_button(page, "icon-only", name, key, icon, action);
     html! {
         <div class="moves">
-            { step(Phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
+            { step(phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
             if page.run.is_recorded() {
-                { step(Phrase::TimePrevious, "B", icon::PREVIOUS, |run| run.skip_step(Direction::Back)) }
+                { step(phrase::TimePrevious, "B", icon::PREVIOUS, |run| run.skip_step(Direction::Back)) }
             }
-            { step(Phrase::TimeStepBack, ",", icon::STEP_BACK, |run| run.skip(SkipUnit::Event, Direction::Back)) }
+            { step(phrase::TimeStepBack, ",", icon::STEP_BACK, |run| run.skip(SkipUnit::Event, Direction::Back)) }
             { for play_button }
-            { step(Phrase::TimeStep, ".", icon::STEP, |run| run.skip(SkipUnit::Event, Direction::Forward)) }
+            { step(phrase::TimeStep, ".", icon::STEP, |run| run.skip(SkipUnit::Event, Direction::Forward)) }
             if page.run.is_recorded() {
-                { step(Phrase::TimeNext, "N", icon::NEXT, |run| run.skip_step(Direction::Forward)) }
+                { step(phrase::TimeNext, "N", icon::NEXT, |run| run.skip_step(Direction::Forward)) }
             }
         </div>
     }
@@ -187,7 +188,7 @@ fn slow_down_checkbox(page: &PageHandle) -> Html {
     html! {
         <label class="check">
             <input type="checkbox" checked={page.run.clock().uses_slow_motion} {onchange} />
-            <span>{ page.lang.text(Phrase::TimeSlowDown) }{ page.lang.text(Phrase::TimeWhileFlying) }</span>
+            <span>{ page.lang.text(phrase::TimeSlowDown) }{ page.lang.text(phrase::TimeWhileFlying) }</span>
         </label>
     }
 }
@@ -202,7 +203,7 @@ fn provenance_legend(lang: Lang) -> Html {
         html! { <li>{ provenance_mark(level, None) }{ lang.text(level.phrase()) }</li> }
     };
     html! {
-        <ul class="provenance" aria-label={lang.text(Phrase::RecordedMarks)}>
+        <ul class="provenance" aria-label={lang.text(phrase::RecordedMarks)}>
             { for EvidenceLevel::ALL.map(to_item) }
         </ul>
     }
@@ -215,11 +216,11 @@ pub(crate) fn toggle_playback(run: &RunHandle) {
 /// Returns the status to show beside the clock, such as "paused".
 pub(crate) fn playback_status(run: &RunHandle, lang: Lang) -> Option<String> {
     if run.is_recorded() {
-        return Some(lang.owned(Phrase::RecordedChip));
+        return Some(lang.owned(phrase::RecordedChip));
     }
     // Do not report the end in a story with questions, where the player may just be waiting for an answer.
     if !run.story().has_questions() && run.with_player(|player| player.next_at().is_none()) {
-        return Some(lang.owned(Phrase::TimeEnd));
+        return Some(lang.owned(phrase::TimeEnd));
     }
 
     // Do not name the breakpoint during a lesson task, because the task reports its own result. The breakpoint's
@@ -229,17 +230,17 @@ pub(crate) fn playback_status(run: &RunHandle, lang: Lang) -> Option<String> {
     if let Some(label) = hit_breakpoint
         && !run.story().is_task_open()
     {
-        return Some(Phrase::TimeStopped.with("what", label.as_str()).text(lang));
+        return Some(phrase::TimeStopped.with("what", label.as_str()).text(lang));
     }
 
     if !run.is_playing() {
-        return Some(lang.owned(Phrase::TimePaused));
+        return Some(lang.owned(phrase::TimePaused));
     }
     if run.is_suspended() {
-        return Some(lang.owned(Phrase::TimeHeld));
+        return Some(lang.owned(phrase::TimeHeld));
     }
     if prefers_reduced_motion() {
-        return Some(lang.owned(Phrase::TimeInSteps));
+        return Some(lang.owned(phrase::TimeInSteps));
     }
     // Show no speed status during playback by phase, because the phase bar already shows the pace.
     if run.real_time_speed().is_some() { speed_status(run, lang) } else { None }
@@ -249,11 +250,11 @@ pub(crate) fn playback_status(run: &RunHandle, lang: Lang) -> Option<String> {
 fn speed_status(run: &RunHandle, lang: Lang) -> Option<String> {
     let slowdown = run.clock().slow_motion_factor();
     if slowdown > 1 {
-        return Some(Phrase::TimeSlowed.with("n", slowdown).text(lang));
+        return Some(phrase::TimeSlowed.with("n", slowdown).text(lang));
     }
     let speedup = run.clock().fast_forward_factor();
     if speedup > 1 {
-        return Some(Phrase::TimeHurried.with("n", speedup).text(lang));
+        return Some(phrase::TimeHurried.with("n", speedup).text(lang));
     }
     None
 }
@@ -292,7 +293,7 @@ fn speed_slider(page: &PageHandle) -> Html {
     let speed_index = speed_index.unwrap_or(SPEEDS_MILLI.len() - 1);
     let speed_label = format_speed(speed);
     let is_real_time = page.run.is_recorded() || page.run.real_time_speed().is_some();
-    let value_phrase = if is_real_time { Phrase::TimeSpeedIs } else { Phrase::PhasesSpeedIs };
+    let value_phrase = if is_real_time { phrase::TimeSpeedIs } else { phrase::PhasesSpeedIs };
     let value_text = value_phrase.with("n", &speed_label).text(lang);
 
     let on_change = page.callback(|page, index: usize| {
@@ -303,9 +304,9 @@ fn speed_slider(page: &PageHandle) -> Html {
 
     html! {
         <label class="speed">
-            <span>{ lang.text(Phrase::TimeSpeedLabel) }<b>{ speed_label }</b></span>
+            <span>{ lang.text(phrase::TimeSpeedLabel) }<b>{ speed_label }</b></span>
             <span class="slider">
-                <Slider max={SPEEDS_MILLI.len() - 1} value={speed_index} label={lang.text(Phrase::TimeSpeed)}
+                <Slider max={SPEEDS_MILLI.len() - 1} value={speed_index} label={lang.text(phrase::TimeSpeed)}
                     {value_text} {on_change} />
                 <svg width="144" height="18" viewBox="0 0 144 18" aria-hidden="true">
                     <path d="M8 0V4M40 0V4M72 0V4M104 0V4M136 0V4" />

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::browser::{icon, site};
 use crate::panels::PANELS;
+use crate::phrase;
 use crate::state::PageHandle;
 use crate::widgets::Modal;
 
@@ -14,21 +15,21 @@ pub(crate) const PRESENTER_MODE_KEY: &str = "V";
 pub(crate) const PASTE_KEY: &str = "O";
 
 const SHORTCUTS: [(&str, Phrase); 15] = [
-    ("Space", Phrase::HelpPlay),
-    ("B N", Phrase::PhasesHelp),
-    (", .", Phrase::HelpStep),
-    ("← → PageUp PageDown", Phrase::HelpStory),
-    (PRESENTER_MODE_KEY, Phrase::HelpPresent),
-    ("Home", Phrase::HelpRestart),
-    ("− +", Phrase::HelpSpeed),
-    ("K R P C G E H", Phrase::HelpTools),
-    ("Z", Phrase::HelpUndo),
-    ("← →", Phrase::HelpMonitors),
-    ("Enter", Phrase::HelpMenu),
-    ("F", Phrase::HelpFlights),
-    (PASTE_KEY, Phrase::PickPaste),
-    ("↑ ↓ Enter", Phrase::HelpLog),
-    ("Esc", Phrase::HelpEscape),
+    ("Space", phrase::HelpPlay),
+    ("B N", phrase::PhasesHelp),
+    (", .", phrase::HelpStep),
+    ("← → PageUp PageDown", phrase::HelpStory),
+    (PRESENTER_MODE_KEY, phrase::HelpPresent),
+    ("Home", phrase::HelpRestart),
+    ("− +", phrase::HelpSpeed),
+    ("K R P C G E H", phrase::HelpTools),
+    ("Z", phrase::HelpUndo),
+    ("← →", phrase::HelpMonitors),
+    ("Enter", phrase::HelpMenu),
+    ("F", phrase::HelpFlights),
+    (PASTE_KEY, phrase::PickPaste),
+    ("↑ ↓ Enter", phrase::HelpLog),
+    ("Esc", phrase::HelpEscape),
 ];
 
 pub(crate) fn view(page: &PageHandle) -> Html {
@@ -42,24 +43,24 @@ pub(crate) fn view(page: &PageHandle) -> Html {
             if let Some(folder) = site::folder_url() {
                 <p>
                     <a class="button line" href={folder + "manual/index.html"} target="_blank" rel="noopener">
-                        { lang.text(Phrase::HelpManual) }{ icon::OPEN.view() }
+                        { lang.text(phrase::HelpManual) }{ icon::OPEN.view() }
                     </a>
                 </p>
             }
-            <h3>{ lang.text(Phrase::HelpRead) }</h3>
+            <h3>{ lang.text(phrase::HelpRead) }</h3>
             <Legend {lang} />
-            <p>{ lang.text(Phrase::HintSelect) }</p>
-            <h3>{ lang.text(Phrase::HelpKeys) }</h3>
+            <p>{ lang.text(phrase::HintSelect) }</p>
+            <h3>{ lang.text(phrase::HelpKeys) }</h3>
             <dl>{ for shortcuts.map(|(keys, description)| render_shortcut(keys, lang.text(description))) }</dl>
-            <p>{ lang.text(Phrase::HelpFocused) }</p>
-            <p>{ lang.text(Phrase::HelpStrip) }</p>
-            <h3>{ lang.text(Phrase::HelpWords) }</h3>
+            <p>{ lang.text(phrase::HelpFocused) }</p>
+            <p>{ lang.text(phrase::HelpStrip) }</p>
+            <h3>{ lang.text(phrase::HelpWords) }</h3>
             <ul>{ for TERMS.iter().map(|term| html! {
                 <li><b>{ term.title(lang) }</b>{ ": " }{ term.definition(lang) }</li>
             }) }</ul>
         </div>
     };
-    html! { <Modal title={lang.text(Phrase::HelpTitle)} is_sticky=false>{ children }</Modal> }
+    html! { <Modal title={lang.text(phrase::HelpTitle)} is_sticky=false>{ children }</Modal> }
 }
 
 /// Renders one row of the list of shortcuts. `keys` are separated by spaces.
@@ -88,8 +89,8 @@ fn Legend(LegendProps { lang }: &LegendProps) -> Html {
     html! {
         <>
             <div class="symbols">{ for LegendSection::all(*lang).map(render_section) }</div>
-            <p>{ lang.text(Phrase::LegendEpoch) }</p>
-            <p>{ lang.text(Phrase::HelpLanes) }</p>
+            <p>{ lang.text(phrase::LegendEpoch) }</p>
+            <p>{ lang.text(phrase::HelpLanes) }</p>
         </>
     }
 }

@@ -1,7 +1,7 @@
 //! Notifications, error messages, and progress indicators for long operations.
 
 use monscope_core::mon::{Span, Time};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::unstored::UnstoredNotice;
 use crate::browser::keys::plain_key;
 use crate::browser::{icon, listen, use_element};
+use crate::phrase;
 use crate::stage::svg::line;
 use crate::state::{Change, PageHandle};
 use crate::widgets::icon_button;
@@ -26,7 +27,7 @@ pub(crate) fn view(page: &PageHandle) -> Html {
             if let Some(notice) = shown_notice {
                 <div class={classes!("notice", is_error.then_some("bad"))}>
                     <div>{ for notice.lines.iter().map(|text| html! { <p>{ line(text) }</p> }) }</div>
-                    { icon_button(icon::CROSS, page.lang.text(Phrase::PageClose), page.on_click(Change::Notice(None))) }
+                    { icon_button(icon::CROSS, page.lang.text(phrase::PageClose), page.on_click(Change::Notice(None))) }
                 </div>
             }
         </div>
@@ -39,17 +40,17 @@ fn seek_progress(page: &PageHandle) -> Html {
         return Html::default();
     };
     let target_label = format_time(target_time, page.lang);
-    let text = Phrase::WayTo.with("to", &target_label).with("percent", u64::from(percent)).text(page.lang);
+    let text = phrase::WayTo.with("to", &target_label).with("percent", u64::from(percent)).text(page.lang);
     let key = target_label.clone();
 
     let on_cancel = page.callback(move |page, ()| {
         if page.run.cancel_seek() {
             let stopped_at = format_time(page.run.now(), page.lang);
-            page.notify(false, Phrase::WayStopped.with("at", &stopped_at).with("to", &target_label).line(page.lang));
+            page.notify(false, phrase::WayStopped.with("at", &stopped_at).with("to", &target_label).line(page.lang));
         }
     });
 
-    html! { <Progress {key} {text} {percent} cancel_label={page.lang.text(Phrase::WayStop)} {on_cancel} /> }
+    html! { <Progress {key} {text} {percent} cancel_label={page.lang.text(phrase::WayStop)} {on_cancel} /> }
 }
 
 /// Renders the progress indicator while an export is running.
@@ -57,9 +58,9 @@ fn export_progress(page: &PageHandle) -> Html {
     let Some(percent) = page.run.export_progress() else {
         return Html::default();
     };
-    let text = Phrase::WayMaking.with("percent", u64::from(percent)).text(page.lang);
+    let text = phrase::WayMaking.with("percent", u64::from(percent)).text(page.lang);
     let on_cancel = page.callback(|page, ()| page.run.set_export_progress(None));
-    html! { <Progress {text} {percent} cancel_label={page.lang.text(Phrase::WayGiveUp)} {on_cancel} /> }
+    html! { <Progress {text} {percent} cancel_label={page.lang.text(phrase::WayGiveUp)} {on_cancel} /> }
 }
 
 /// Formats a time as `4 h 1 min`, `2 min 5 s` or `12.5 s`.
@@ -69,8 +70,8 @@ fn format_time(time: Time, lang: Lang) -> String {
     let hours = seconds / 3_600;
     let minutes = seconds / 60 % 60;
     match seconds {
-        3_600.. => Phrase::LongHours.with("h", hours).with("min", minutes).text(lang),
-        60.. => Phrase::LongMinutes.with("min", minutes).with("s", seconds % 60).text(lang),
+        3_600.. => phrase::LongHours.with("h", hours).with("min", minutes).text(lang),
+        60.. => phrase::LongMinutes.with("min", minutes).with("s", seconds % 60).text(lang),
         _ => lang.span_whole(elapsed),
     }
 }

@@ -2,12 +2,12 @@
 
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Reflect;
-use monscope_core::text::Phrase;
 use monscope_view::storage::{Backend, Policy, Work};
 use web_sys::window;
 use yew::prelude::*;
 
 use crate::browser::icon;
+use crate::phrase;
 use crate::state::{PageHandle, use_page};
 use crate::widgets::icon_button;
 
@@ -29,7 +29,7 @@ pub(super) fn UnstoredNotice() -> Html {
     html! {
         <div class="notice bad">
             <ul>{ for sentences.into_iter().map(|sentence| html! { <li>{ sentence }</li> }) }</ul>
-            { icon_button(icon::CROSS, page.lang.text(Phrase::PageClose), on_dismiss) }
+            { icon_button(icon::CROSS, page.lang.text(phrase::PageClose), on_dismiss) }
         </div>
     }
 }
@@ -37,16 +37,16 @@ pub(super) fn UnstoredNotice() -> Html {
 fn describe(page: &PageHandle, Policy { work, is_private }: Policy) -> String {
     let storage = &page.storage;
     let cause = if is_private && !storage.backend().accepts_private() {
-        Phrase::UnstoredPrivate
+        phrase::UnstoredPrivate
     } else if work == Some(Work::Draft) && !storage.is_standalone() {
-        Phrase::UnstoredEmbedded
+        phrase::UnstoredEmbedded
     } else {
-        Phrase::UnstoredRefused
+        phrase::UnstoredRefused
     };
     let sentence = match work {
-        Some(Work::Draft) => Phrase::UnstoredDraft,
-        Some(Work::Progress) => Phrase::UnstoredProgress,
-        Some(Work::Run) | None => Phrase::UnstoredRun,
+        Some(Work::Draft) => phrase::UnstoredDraft,
+        Some(Work::Progress) => phrase::UnstoredProgress,
+        Some(Work::Run) | None => phrase::UnstoredRun,
     };
     sentence.with("cause", cause).text(page.lang)
 }

@@ -5,20 +5,21 @@ use monscope_core::text::{Lang, Phrase};
 use yew::prelude::*;
 
 use crate::browser::site;
+use crate::phrase;
 use crate::widgets::with_code;
 
 const EXAMPLES: [(&str, Phrase); 11] = [
-    ("monitors 3", Phrase::EditorHelpMonitors),
-    ("at 10s partition a | b c", Phrase::EditorHelpPartition),
-    ("at 40s heal", Phrase::EditorHelpAction),
-    ("note 10s \"mon.a is cut off.\"", Phrase::EditorHelpNote),
-    ("hide epochs timers until 10s", Phrase::EditorHelpHide),
-    ("expect at 30s leader b", Phrase::EditorHelpExpect),
-    ("title A partition", Phrase::EditorHelpTitle),
-    ("latency 20ms..60ms", Phrase::EditorHelpLatency),
-    ("option mon_lease 2s", Phrase::EditorHelpOption),
-    ("ask 10s \"Who wins?\" a b* c", Phrase::EditorHelpAsk),
-    ("because a \"It is alone.\"", Phrase::EditorHelpBecause),
+    ("monitors 3", phrase::EditorHelpMonitors),
+    ("at 10s partition a | b c", phrase::EditorHelpPartition),
+    ("at 40s heal", phrase::EditorHelpAction),
+    ("note 10s \"mon.a is cut off.\"", phrase::EditorHelpNote),
+    ("hide epochs timers until 10s", phrase::EditorHelpHide),
+    ("expect at 30s leader b", phrase::EditorHelpExpect),
+    ("title A partition", phrase::EditorHelpTitle),
+    ("latency 20ms..60ms", phrase::EditorHelpLatency),
+    ("option mon_lease 2s", phrase::EditorHelpOption),
+    ("ask 10s \"Who wins?\" a b* c", phrase::EditorHelpAsk),
+    ("because a \"It is alone.\"", phrase::EditorHelpBecause),
 ];
 
 #[derive(PartialEq, Properties)]
@@ -41,15 +42,15 @@ pub(super) fn SyntaxHelp(&HelpProps { lang }: &HelpProps) -> Html {
     };
 
     html! {
-        <div class="syntax" role="group" aria-label={lang.text(Phrase::EditorSyntax)} tabindex="0">
-            <p>{ with_code(lang.text(Phrase::EditorHelpIntro)) }</p>
+        <div class="syntax" role="group" aria-label={lang.text(phrase::EditorSyntax)} tabindex="0">
+            <p>{ with_code(lang.text(phrase::EditorHelpIntro)) }</p>
             <dl>{ for EXAMPLES.map(render_example) }</dl>
-            { render_usages(Phrase::EditorHelpActions, action_usages()) }
-            <p>{ with_code(lang.text(Phrase::EditorHelpLegend)) }</p>
-            { render_usages(Phrase::EditorHelpConditions, condition_usages()) }
+            { render_usages(phrase::EditorHelpActions, action_usages()) }
+            <p>{ with_code(lang.text(phrase::EditorHelpLegend)) }</p>
+            { render_usages(phrase::EditorHelpConditions, condition_usages()) }
             if let Some(folder) = site::folder_url() {
                 <a class="button text-button" href={folder + "manual/scenarios.html"} target="_blank" rel="noopener">
-                    { lang.text(Phrase::HelpManual) }</a>
+                    { lang.text(phrase::HelpManual) }</a>
             }
         </div>
     }

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::checks::CheckResults;
 use crate::browser::host::scroll_within;
+use crate::phrase;
 
 /// Highlighting is turned off for text with more lines than this.
 const MAX_HIGHLIGHTED_LINES: usize = 500;
@@ -74,9 +75,9 @@ fn error_range_in_line(draft: &Draft, checks: &CheckResults, line_index: usize, 
 /// Returns the CSS class and the label of a line's status marker.
 fn line_mark(draft: &Draft, checks: &CheckResults, line_index: usize) -> Option<(&'static str, Phrase)> {
     match checks.results.iter().find(|(index, _)| *index == line_index) {
-        Some((_, ExpectationStatus::Passed)) => Some(("holds", Phrase::EditorHolds)),
-        Some((_, ExpectationStatus::Failed)) => Some(("fails", Phrase::EditorFails)),
-        _ => draft.analysis().skipped_lines.contains(&line_index).then_some(("skipped", Phrase::EditorSkipped)),
+        Some((_, ExpectationStatus::Passed)) => Some(("holds", phrase::EditorHolds)),
+        Some((_, ExpectationStatus::Failed)) => Some(("fails", phrase::EditorFails)),
+        _ => draft.analysis().skipped_lines.contains(&line_index).then_some(("skipped", phrase::EditorSkipped)),
     }
 }
 

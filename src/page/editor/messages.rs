@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use monscope_core::player::ExpectationStatus;
-use monscope_core::text::{Lang, LocalizedText, Phrase};
+use monscope_core::text::{Lang, LocalizedText};
 use monscope_view::editor::Draft;
 use monscope_view::editor::problems::EditorProblem;
 use yew::prelude::*;
@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::checks::CheckResults;
 use super::field::EditorField;
 use super::layer::reveal_line;
+use crate::phrase;
 use crate::state::PageHandle;
 use crate::widgets::with_code;
 
@@ -26,11 +27,11 @@ pub(super) fn view(
         html! {
             <>
                 if !items.is_empty() {
-                    <ul class="problems" aria-label={lang.text(Phrase::EditorProblems)} tabindex="0">{ for items }</ul>
+                    <ul class="problems" aria-label={lang.text(phrase::EditorProblems)} tabindex="0">{ for items }</ul>
                 }
                 <p id="editor-status" role="status">{ summary_text(draft, checks, lang) }</p>
                 <p id="editor-current" hidden=true>
-                    { current_line.map(|line| Phrase::EditorCurrent.with("line", line as u64 + 1).text(lang)) }
+                    { current_line.map(|line| phrase::EditorCurrent.with("line", line as u64 + 1).text(lang)) }
                 </p>
             </>
         }
@@ -75,16 +76,16 @@ fn render_problem(
         <li {class}>
             if let Some(number) = line_number {
                 <button type="button" class="text-button" onclick={on_select}>
-                    { Phrase::EditorLine.with("line", number).text(lang) }</button>
+                    { phrase::EditorLine.with("line", number).text(lang) }</button>
             }
             <span>{ with_code(&message.text(lang)) }</span>
             if let Some(fix) = fix {
                 // Disable the fix until the latest edits have been parsed, because its offsets are stale.
                 <button type="button" class="line" disabled={page.editor.pending_text().is_some()}
-                    aria-label={line_number.map(|number| Phrase::EditorFixLine.with("line", number).text(lang))}
+                    aria-label={line_number.map(|number| phrase::EditorFixLine.with("line", number).text(lang))}
                     title={fix.text.trim().lines().next().map(str::to_owned)}
                     onclick={page.callback(move |page, _| field_for_fix.apply_edit(page, &fix))}>
-                    { lang.text(Phrase::EditorFix) }
+                    { lang.text(phrase::EditorFix) }
                 </button>
             }
         </li>
@@ -94,15 +95,15 @@ fn render_problem(
 fn summary_text(draft: &Draft, checks: &CheckResults, lang: Lang) -> String {
     let analysis = draft.analysis();
     if analysis.scenario.is_none() {
-        return lang.owned(Phrase::EditorCannotRun);
+        return lang.owned(phrase::EditorCannotRun);
     }
 
     let mut sentences: Vec<LocalizedText> = Vec::new();
     match analysis.problems.len() + checks.error_count {
         0 if checks.is_running => {}
-        0 => sentences.push(Phrase::EditorNoErrors.into()),
-        1 => sentences.push(Phrase::EditorOneError.into()),
-        count => sentences.push(Phrase::EditorErrors.with("count", count as u64)),
+        0 => sentences.push(phrase::EditorNoErrors.into()),
+        1 => sentences.push(phrase::EditorOneError.into()),
+        count => sentences.push(phrase::EditorErrors.with("count", count as u64)),
     }
     sentences.extend(draft.omission());
     sentences.extend(expectations_summary(checks));
@@ -111,12 +112,12 @@ fn summary_text(draft: &Draft, checks: &CheckResults, lang: Lang) -> String {
 
 fn expectations_summary(checks: &CheckResults) -> Option<LocalizedText> {
     if checks.is_running {
-        return Some(Phrase::EditorChecking.into());
+        return Some(phrase::EditorChecking.into());
     }
     if checks.results.is_empty() {
         return None;
     }
 
     let met_count = checks.results.iter().filter(|(_, result)| *result == ExpectationStatus::Passed).count();
-    Some(Phrase::EditorExpectations.with("count", met_count as u64).with("all", checks.results.len() as u64))
+    Some(phrase::EditorExpectations.with("count", met_count as u64).with("all", checks.results.len() as u64))
 }

@@ -18,6 +18,7 @@ use web_sys::{HtmlSelectElement, window};
 use yew::prelude::*;
 
 use crate::browser::{confirm, site};
+use crate::phrase;
 use crate::state::{Change, Dialog, PageHandle, UpdateRate, use_page, use_run, use_run_at};
 use crate::widgets::with_stage_in_view;
 use field::EditorField;
@@ -83,7 +84,7 @@ pub(crate) fn EditorPanel() -> Html {
             <div class="editor-bar">
                 { draft_picker(page, field.clone()) }
                 <button type="button" class="unfold" aria-expanded={is_help_open.to_string()}
-                    onclick={on_toggle_help}>{ page.lang.text(Phrase::EditorSyntax) }</button>
+                    onclick={on_toggle_help}>{ page.lang.text(phrase::EditorSyntax) }</button>
                 <>{ caret_time.map(|at| go_to_button(page, at)) }</>
             </div>
             if is_help_open {
@@ -99,7 +100,7 @@ pub(crate) fn EditorPanel() -> Html {
 fn go_to_button(page: &PageHandle, at: Time) -> Html {
     let seconds_text = thousandths(at.as_micros());
     let short_seconds = seconds_text.trim_end_matches('0').trim_end_matches('.');
-    let label = Phrase::EditorGoTo.with("time", short_seconds).text(page.lang);
+    let label = phrase::EditorGoTo.with("time", short_seconds).text(page.lang);
     html! {
         <button type="button" class="end" onclick={page.callback(move |page, _| page.run.go_to(at))}>{ label }</button>
     }
@@ -110,7 +111,7 @@ fn draft_picker(page: &PageHandle, field: Rc<EditorField>) -> Html {
     let lang = page.lang;
     let options = page.editor.map_other_drafts(|draft, is_in_memory| {
         let is_refused = is_in_memory && page.storage.is_standalone();
-        let phrase = if is_refused { Phrase::EditorDraftNotStored } else { Phrase::EditorDraftName };
+        let phrase = if is_refused { phrase::EditorDraftNotStored } else { phrase::EditorDraftName };
         let name = phrase.with("title", lang.translate_built_in(&draft.content.title));
         let name = name.with("count", draft.content.text.lines().count() as u64).text(lang);
         html! { <option value={draft.id.to_string()}>{ name }</option> }
@@ -134,10 +135,10 @@ fn draft_picker(page: &PageHandle, field: Rc<EditorField>) -> Html {
 
     html! {
         <>
-            <button type="button" onclick={on_new}>{ lang.text(Phrase::EditorNew) }</button>
+            <button type="button" onclick={on_new}>{ lang.text(phrase::EditorNew) }</button>
             if !options.is_empty() {
-                <select aria-label={lang.text(Phrase::EditorDrafts)} {onchange}>
-                    <option selected=true>{ lang.text(Phrase::EditorDrafts) }</option>
+                <select aria-label={lang.text(phrase::EditorDrafts)} {onchange}>
+                    <option selected=true>{ lang.text(phrase::EditorDrafts) }</option>
                     <>{ for options }</>
                 </select>
             }
@@ -148,14 +149,14 @@ fn draft_picker(page: &PageHandle, field: Rc<EditorField>) -> Html {
 fn add_note(page: &PageHandle, field: &EditorField) {
     page.run.set_playing(false);
     let note_time = page.seek_to_rounded_time();
-    let edit = page.with_draft(|draft| draft.add_note(note_time, page.lang.text(Phrase::EditorNoteText)));
+    let edit = page.with_draft(|draft| draft.add_note(note_time, page.lang.text(phrase::EditorNoteText)));
     if let Some(edit) = edit {
         field.apply_edit(page, &edit);
     }
 }
 
 fn delete_if_confirmed(page: &PageHandle, field: &EditorField) {
-    if confirm(page.lang.text(Phrase::EditorDeleteQuestion)) {
+    if confirm(page.lang.text(phrase::EditorDeleteQuestion)) {
         page.delete_draft();
         // The button is about to be disabled, so it cannot keep the focus.
         field.select(&(0..0));
@@ -188,18 +189,18 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
 
     html! {
         <div class="editor-bar">
-            { render_button("line", Phrase::EditorAddNote, on_add_note) }
+            { render_button("line", phrase::EditorAddNote, on_add_note) }
             if page.draft_has_steps() {
-                { render_button("line", Phrase::EditorTry, page.callback(|page, _| page.preview_draft())) }
+                { render_button("line", phrase::EditorTry, page.callback(|page, _| page.preview_draft())) }
             }
             <button type="button" disabled={!can_delete} onclick={on_delete}>
-                { page.lang.text(Phrase::EditorDelete) }</button>
+                { page.lang.text(phrase::EditorDelete) }</button>
             if site::can_embed() {
-                { render_button(if offers_web_page { "" } else { "solid end" }, Phrase::EditorCopyEmbed,
+                { render_button(if offers_web_page { "" } else { "solid end" }, phrase::EditorCopyEmbed,
                     page.on_click(Change::Dialog(Dialog::CopyEmbed))) }
             }
             if offers_web_page {
-                { render_button("solid end", Phrase::ExportWebPage,
+                { render_button("solid end", phrase::ExportWebPage,
                     with_stage_in_view(page.on_click(Change::Dialog(Dialog::SaveWebPage)))) }
             }
         </div>

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use monscope_core::text::Phrase;
 use monscope_view::editor::assist::{Completion, TextEdit};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -12,6 +11,7 @@ use super::field::EditorField;
 use super::layer::{CodeLine, LineProps, reveal_in_editor, reveal_line};
 use crate::browser::keys::plain_key;
 use crate::browser::{has_coarse_pointer, listen, use_element};
+use crate::phrase;
 use crate::state::PageHandle;
 
 const PLACEHOLDER: &str = "monitors 3\nat 10s kill a\nnote 10s \"…\"";
@@ -199,7 +199,7 @@ impl Controller {
         };
         html! {
             // Cancel `mousedown`, so that clicking a suggestion leaves the focus in the text box.
-            <ul role="listbox" id="suggestions" aria-label={self.page.lang.text(Phrase::EditorSuggestions)}
+            <ul role="listbox" id="suggestions" aria-label={self.page.lang.text(phrase::EditorSuggestions)}
                 onmousedown={|event: MouseEvent| event.prevent_default()}>
                 { for popup.completion.words.iter().enumerate().map(render_option) }
             </ul>
@@ -310,7 +310,7 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
     html! {
         <div class={classes!("code", lines.is_some().then_some("highlighted"))}>
             <div>
-                <textarea ref={field.node.clone()} aria-label={page.lang.text(Phrase::EditorTitle)}
+                <textarea ref={field.node.clone()} aria-label={page.lang.text(phrase::EditorTitle)}
                     placeholder={PLACEHOLDER} spellcheck="false" autocapitalize="off" autocomplete="off"
                     autocorrect="off"
                     aria-describedby="editor-status editor-current" aria-invalid={has_errors.then_some("true")}

@@ -3,12 +3,13 @@
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::mistakes::has_joined_lines;
 use monscope_core::scenario::syntax::DocError;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::page_url::PageUrl;
 use web_sys::HtmlElement;
 
 use crate::browser::host::STANDALONE_ATTRIBUTE;
 use crate::browser::{address, scripts};
+use crate::phrase;
 
 /// An element's configuration, and the errors found in it.
 #[derive(Clone, Default)]
@@ -57,7 +58,7 @@ impl ElementConfig {
 /// Warns the page's author in the console. The scenario may still be valid, but mean something else.
 pub(crate) fn warn_about_joined_lines(host: &HtmlElement, text: &str) {
     if !host.has_attribute("src") && has_joined_lines(text) {
-        web_sys::console::warn_2(&["monscope: ", Lang::En.text(Phrase::FigureJoinedLines)].concat().into(), host);
+        web_sys::console::warn_2(&["monscope: ", Lang::En.text(phrase::FigureJoinedLines)].concat().into(), host);
     }
 }
 

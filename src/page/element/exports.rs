@@ -4,13 +4,14 @@ use js_sys::Error;
 use monscope_core::input::{read, read_object};
 use monscope_core::player::api::calls::{Answer, Call, Problem};
 use monscope_core::scenario::syntax::{DocError, Position};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, ShadowRoot};
 
 use super::attributes::resolve_language;
 use super::startup::Page;
 use crate::browser::{address, from_js, scripts, to_js};
+use crate::phrase;
 use crate::state::RunHandle;
 
 /// A page that is running in an element's shadow root, until it is unmounted.
@@ -37,7 +38,7 @@ pub fn mount(
     scripts::set_services(services);
     let lang = resolve_language(&host);
 
-    let owner_document = host.owner_document().ok_or_else(|| Error::new(lang.text(Phrase::PageNoDocument)))?;
+    let owner_document = host.owner_document().ok_or_else(|| Error::new(lang.text(phrase::PageNoDocument)))?;
     let container: HtmlElement = owner_document.create_element("div")?.unchecked_into();
     container.set_class_name("page");
     root.append_child(&container)?;

@@ -11,7 +11,7 @@ use monscope_core::scenario::links::share_link::read_valid_lines;
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::EventId;
-use monscope_core::text::{Lang, Line, Phrase};
+use monscope_core::text::{Lang, Line};
 use monscope_view::learn::practice::Practice;
 use monscope_view::page_url::{PageUrl, StoryStart};
 use wasm_bindgen_futures::spawn_local;
@@ -25,6 +25,7 @@ use crate::app::{App, InitialState};
 use crate::browser::{StorageHandle, prefers_reduced_motion};
 use crate::dialogs::share;
 use crate::navigation::{EntryState, RunStore, SavedRun, example_change, open_url};
+use crate::phrase;
 use crate::stage::ring::Ring;
 use crate::state::case::CaseChange;
 use crate::state::{Change, EditorHandle, FirstScreen, Notice, RunHandle, UiState, View, VisibleParts};
@@ -380,7 +381,7 @@ fn open_practice(config: &ElementConfig, run: &RunHandle, ui: &mut UiState) {
 
 /// Returns the error for a browser that cannot create the elements or canvases that the page needs.
 pub(super) fn cannot_render_error(lang: Lang) -> Problem {
-    Problem::new(&DocError::new(Position::NOWHERE, Phrase::CallUndrawable), lang)
+    Problem::new(&DocError::new(Position::NOWHERE, phrase::CallUndrawable), lang)
 }
 
 fn error_notice(errors: &[DocError], lang: Lang) -> Option<Notice> {

@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::form::{JobLayout, choice_input, format_count, format_seconds, parse_end_time, parse_integer, text_field};
 use super::job::{JobHandle, JobResults};
+use crate::phrase;
 use crate::protocol::{FoundRun, Job, Response, SearchReport};
 use crate::widgets::with_code;
 
@@ -67,10 +68,10 @@ impl FindForm {
         let custom_spec = || SearchSpec { violate: self.is_negated, ..SearchSpec::new(self.condition.trim()) };
         Ok(SearchSpec {
             faults: self.fault_kinds.clone(),
-            max_faults: parse_integer(&self.max_faults, Phrase::FindFaultLimit)?,
-            runs: parse_integer(&self.max_runs, Phrase::ExperimentRunCount)?,
+            max_faults: parse_integer(&self.max_faults, phrase::FindFaultLimit)?,
+            runs: parse_integer(&self.max_runs, phrase::ExperimentRunCount)?,
             until: parse_end_time(&self.end_time)?,
-            seed: parse_integer(&self.seed, Phrase::FindSeed)?,
+            seed: parse_integer(&self.seed, phrase::FindSeed)?,
             ..self.preset.map_or_else(custom_spec, GoalPreset::spec)
         })
     }
@@ -79,7 +80,7 @@ impl FindForm {
         if let Some(preset) = self.preset {
             return preset.label().into();
         }
-        let custom_label = if self.is_negated { Phrase::FindViolated } else { Phrase::FindHolds };
+        let custom_label = if self.is_negated { phrase::FindViolated } else { phrase::FindHolds };
         custom_label.with("condition", self.condition.trim())
     }
 }
@@ -97,7 +98,7 @@ pub(super) struct FindResults {
 }
 
 impl JobResults for FindResults {
-    const CANCELED_MESSAGE: Phrase = Phrase::FindCanceled;
+    const CANCELED_MESSAGE: Phrase = phrase::FindCanceled;
 
     fn receive(&mut self, response: Response) {
         match response {
@@ -117,9 +118,9 @@ impl JobResults for FindResults {
 
     fn summary(&self, lang: Lang) -> String {
         match self.report.as_ref().map(|report| &report.found) {
-            Some(Ok(found_run)) if found_run.faults.is_empty() => lang.owned(Phrase::FindFoundWithoutFaults),
-            Some(Ok(_)) => Phrase::FindFound.with("run", format_count(self.finished_runs)).text(lang),
-            _ => Phrase::FindNothing.with("runs", format_count(self.finished_runs)).text(lang),
+            Some(Ok(found_run)) if found_run.faults.is_empty() => lang.owned(phrase::FindFoundWithoutFaults),
+            Some(Ok(_)) => phrase::FindFound.with("run", format_count(self.finished_runs)).text(lang),
+            _ => phrase::FindNothing.with("runs", format_count(self.finished_runs)).text(lang),
         }
     }
 }
@@ -159,14 +160,14 @@ pub(super) fn view(handle: &FindHandle) -> Html {
     let state = handle.state();
     let results = state.job.as_ref().and_then(|job| render_results(handle, &job.results));
     let fields = html! { <>{ goal_fields(handle, &state.form) }{ limit_fields(handle, &state.form) }</> };
-    JobLayout { fields, start_label: Phrase::FindStart, start: start_search, extra_buttons: Html::default(), results }
+    JobLayout { fields, start_label: phrase::FindStart, start: start_search, extra_buttons: Html::default(), results }
         .view(handle)
 }
 
 fn goal_fields(handle: &FindHandle, form: &FindForm) -> Html {
     let lang = handle.page.lang;
     let goal_radio = |preset: Option<GoalPreset>| {
-        let label = lang.text(preset.map_or(Phrase::FindOther, GoalPreset::label));
+        let label = lang.text(preset.map_or(phrase::FindOther, GoalPreset::label));
         choice_input(Some("goal"), label, form.preset == preset, handle.edit(move |form, _| form.select_preset(preset)))
     };
     let negation_radio = |label: Phrase, is_negated: bool| {
@@ -177,15 +178,15 @@ fn goal_fields(handle: &FindHandle, form: &FindForm) -> Html {
     html! {
         <>
             <fieldset>
-                <legend>{ lang.text(Phrase::FindGoalLegend) }</legend>
+                <legend>{ lang.text(phrase::FindGoalLegend) }</legend>
                 { for GoalPreset::ALL.into_iter().map(Some).chain([None]).map(goal_radio) }
             </fieldset>
             if form.preset.is_none() {
-                { text_field(lang.text(Phrase::FindCondition), &form.condition, None,
+                { text_field(lang.text(phrase::FindCondition), &form.condition, None,
                     handle.edit(|form, text| form.condition = text)) }
-                <p class="aside">{ with_code(lang.text(Phrase::FindConditionHint)) }</p>
-                <div class="fields" role="radiogroup" aria-label={lang.text(Phrase::FindSense)}>
-                    { negation_radio(Phrase::FindMustHold, false) }{ negation_radio(Phrase::FindMustFail, true) }
+                <p class="aside">{ with_code(lang.text(phrase::FindConditionHint)) }</p>
+                <div class="fields" role="radiogroup" aria-label={lang.text(phrase::FindSense)}>
+                    { negation_radio(phrase::FindMustHold, false) }{ negation_radio(phrase::FindMustFail, true) }
                 </div>
             }
         </>
@@ -204,18 +205,18 @@ fn limit_fields(handle: &FindHandle, form: &FindForm) -> Html {
 
     html! {
         <details>
-            <summary>{ lang.text(Phrase::FindOptions) }</summary>
+            <summary>{ lang.text(phrase::FindOptions) }</summary>
             <fieldset class="fault-kinds">
-                <legend>{ lang.text(Phrase::FindKinds) }</legend>
+                <legend>{ lang.text(phrase::FindKinds) }</legend>
                 { for FaultKind::ALL.map(render_kind) }
             </fieldset>
             <div class="fields">
-                { render_field(Phrase::FindFaultLimit, &form.max_faults, |form, text| form.max_faults = text) }
-                { render_field(Phrase::ExperimentRunCount, &form.max_runs, |form, text| form.max_runs = text) }
+                { render_field(phrase::FindFaultLimit, &form.max_faults, |form, text| form.max_faults = text) }
+                { render_field(phrase::ExperimentRunCount, &form.max_runs, |form, text| form.max_runs = text) }
             </div>
             <div class="fields">
-                { render_field(Phrase::ExperimentEnd, &form.end_time, |form, text| form.end_time = text) }
-                { render_field(Phrase::FindSeed, &form.seed, |form, text| form.seed = text) }
+                { render_field(phrase::ExperimentEnd, &form.end_time, |form, text| form.end_time = text) }
+                { render_field(phrase::FindSeed, &form.seed, |form, text| form.seed = text) }
             </div>
         </details>
     }
@@ -223,14 +224,14 @@ fn limit_fields(handle: &FindHandle, form: &FindForm) -> Html {
 
 const fn kind_label(kind: FaultKind) -> Phrase {
     match kind {
-        FaultKind::Kill => Phrase::ToolKill,
-        FaultKind::Restart => Phrase::ToolRestart,
-        FaultKind::Pause => Phrase::ToolPause,
-        FaultKind::Cut => Phrase::ToolCut,
-        FaultKind::Partition => Phrase::ToolPartition,
-        FaultKind::Heal => Phrase::ToolHeal,
-        FaultKind::QuorumExit => Phrase::ToolExit,
-        FaultKind::Clock => Phrase::FindKindClock,
+        FaultKind::Kill => phrase::ToolKill,
+        FaultKind::Restart => phrase::ToolRestart,
+        FaultKind::Pause => phrase::ToolPause,
+        FaultKind::Cut => phrase::ToolCut,
+        FaultKind::Partition => phrase::ToolPartition,
+        FaultKind::Heal => phrase::ToolHeal,
+        FaultKind::QuorumExit => phrase::ToolExit,
+        FaultKind::Clock => phrase::FindKindClock,
     }
 }
 
@@ -246,17 +247,17 @@ fn render_results(handle: &FindHandle, results: &FindResults) -> Option<Html> {
         <>
             { outcome }
             if report.found.is_ok() && results.seeks_harmless_leaders {
-                <p>{ lang.text(Phrase::FindNoSplitBrain) }</p>
+                <p>{ lang.text(phrase::FindNoSplitBrain) }</p>
             }
             if let Some(caveat) = results.release_caveat {
                 <p>{ lang.text(caveat) }</p>
             }
             <p class="aside">{ results.release_note.text(lang) }</p>
             if results.is_comparison {
-                <p class="aside">{ with_code(lang.text(Phrase::FindFirstRunOnly)) }</p>
+                <p class="aside">{ with_code(lang.text(phrase::FindFirstRunOnly)) }</p>
             }
             if report.ignored_actions > 0 {
-                <p class="aside">{ Phrase::FindIgnored.with("count", report.ignored_actions as u64).text(lang) }</p>
+                <p class="aside">{ phrase::FindIgnored.with("count", report.ignored_actions as u64).text(lang) }</p>
             }
         </>
     })
@@ -265,7 +266,7 @@ fn render_results(handle: &FindHandle, results: &FindResults) -> Option<Html> {
 fn render_found_run(handle: &FindHandle, found_run: &FoundRun, goal: &LocalizedText) -> Html {
     let lang = handle.page.lang;
     let render_step = |at: Time, text: &str| {
-        let time = Phrase::FindAt.with("time", format_seconds(at)).text(lang);
+        let time = phrase::FindAt.with("time", format_seconds(at)).text(lang);
         html! { <li><span>{ time }</span>{ " " }<span>{ with_code(text) }</span></li> }
     };
 
@@ -284,10 +285,10 @@ fn render_found_run(handle: &FindHandle, found_run: &FoundRun, goal: &LocalizedT
         <>
             <ol class="found-steps">
                 { for found_run.faults.iter().map(|(at, fault)| render_step(*at, fault)) }
-                { render_step(goal_time, &Phrase::FindReached.with("goal", goal.clone()).text(lang)) }
+                { render_step(goal_time, &phrase::FindReached.with("goal", goal.clone()).text(lang)) }
             </ol>
             <div class="actions">
-                <button type="button" class="line" {onclick}>{ lang.text(Phrase::FindOpen) }</button>
+                <button type="button" class="line" {onclick}>{ lang.text(phrase::FindOpen) }</button>
             </div>
         </>
     }

@@ -13,6 +13,7 @@ use yew::prelude::*;
 use super::job::{JobHandle, JobResults, JobStatus, StartedJob};
 use crate::browser::host::{scroll_into_view, set_scroll_top};
 use crate::browser::use_element;
+use crate::phrase;
 use crate::widgets::with_code;
 
 /// The space that stays visible above the form's buttons when the results appear.
@@ -49,14 +50,14 @@ pub(super) fn parse_integer<T: FromStr<Err = ParseIntError>>(
     field_label: Phrase,
 ) -> Result<T, LocalizedText> {
     text.trim().replace(',', "").parse().map_err(|error: ParseIntError| match error.kind() {
-        IntErrorKind::PosOverflow => Phrase::ExperimentLargeNumber.with("field", field_label),
-        _ => Phrase::ExperimentBadNumber.with("field", field_label),
+        IntErrorKind::PosOverflow => phrase::ExperimentLargeNumber.with("field", field_label),
+        _ => phrase::ExperimentBadNumber.with("field", field_label),
     })
 }
 
 pub(super) fn parse_end_time(text: &str) -> Result<Time, LocalizedText> {
     let micros = parse_time_with_default_unit(text, Span::SECOND.as_micros());
-    micros.map(Time).ok_or_else(|| Phrase::ExperimentBadTime.into())
+    micros.map(Time).ok_or_else(|| phrase::ExperimentBadTime.into())
 }
 
 pub(super) fn format_seconds(time: Time) -> String {
@@ -114,7 +115,7 @@ impl<F: 'static, R: JobResults> JobLayout<F, R> {
                         { progress_bar(job.results.progress(), lang) }
                         <button type="button" class="line" ref={&handle.ui.cancel_button}
                             onclick={handle.callback(|handle, _| handle.cancel())}>
-                            { lang.text(Phrase::ExperimentCancel) }
+                            { lang.text(phrase::ExperimentCancel) }
                         </button>
                     }
                     <p role="status">{ for last_job.map(|job| with_code(&status_text(job, lang))) }</p>
@@ -131,8 +132,8 @@ impl<F: 'static, R: JobResults> JobLayout<F, R> {
 
 fn progress_bar((done, total): (u32, u32), lang: Lang) -> Html {
     let label = match done {
-        0 => Phrase::ExperimentStarting.into(),
-        _ => Phrase::ExperimentProgress.with("done", format_count(done)).with("total", format_count(total)),
+        0 => phrase::ExperimentStarting.into(),
+        _ => phrase::ExperimentProgress.with("done", format_count(done)).with("total", format_count(total)),
     };
     let label = label.text(lang);
 
@@ -149,7 +150,7 @@ fn status_text<R: JobResults>(job: &StartedJob<R>, lang: Lang) -> String {
     match (job.status, job.results.progress()) {
         (JobStatus::Running, _) => String::new(),
         (JobStatus::Finished, _) => job.results.summary(lang),
-        (JobStatus::Canceled, (0, _)) => lang.owned(Phrase::ExperimentCanceledEarly),
+        (JobStatus::Canceled, (0, _)) => lang.owned(phrase::ExperimentCanceledEarly),
         (JobStatus::Canceled, (done, total)) => {
             R::CANCELED_MESSAGE.with("done", format_count(done)).with("total", format_count(total)).text(lang)
         }
@@ -158,7 +159,7 @@ fn status_text<R: JobResults>(job: &StartedJob<R>, lang: Lang) -> String {
 
 fn results_heading<R>(job: &StartedJob<R>, lang: Lang) -> String {
     let heading =
-        if job.status == JobStatus::Finished { Phrase::ExperimentAbout } else { Phrase::ExperimentAboutPartial };
+        if job.status == JobStatus::Finished { phrase::ExperimentAbout } else { phrase::ExperimentAboutPartial };
     heading.with("title", &job.title).text(lang)
 }
 

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::browser::host::focus;
 use crate::browser::scripts::run_job;
+use crate::phrase;
 use crate::protocol::{Job, Response};
 use crate::state::{Change, PageHandle, use_page};
 
@@ -73,7 +74,7 @@ impl<F, R> ExperimentState<F, R> {
         R: JobResults,
     {
         match response {
-            None => self.fail(lang.owned(Phrase::ExperimentNoWorker)),
+            None => self.fail(lang.owned(phrase::ExperimentNoWorker)),
             Some(Response::Failed(error)) => self.fail(error),
             Some(response) => {
                 if let Some(job) = &mut self.job {

@@ -11,7 +11,6 @@ pub(crate) mod what_if;
 use std::rc::Rc;
 
 use monscope_core::player::Player;
-use monscope_core::text::Phrase;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -19,6 +18,7 @@ use super::browser::icon;
 use super::browser::keys::{block_shortcut, plain_key};
 use super::state::{Change, Experiment, PageHandle, use_page, use_run};
 use super::widgets::{icon_button, on_tab_list_key, use_popup_focus};
+use crate::phrase;
 use compare::CompareForm;
 use job::use_job;
 use subject::Subject;
@@ -90,7 +90,7 @@ fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
     use_popup_focus(&node, tab, "[role=tab].on");
 
     let lang = page.lang;
-    let label = lang.text(Phrase::ExperimentsTitle);
+    let label = lang.text(phrase::ExperimentsTitle);
     // In a story, only a monitor's menu opens the sheet. The other experiments could reveal a lesson's answers.
     let tabs = Experiment::ALL.into_iter().filter(|experiment| *experiment == tab || !page.run.story().is_shown());
 
@@ -123,7 +123,7 @@ fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
                 <div role="tablist" aria-label={label} onkeydown={Callback::from(on_tab_list_key)}>
                     { for tabs.map(render_tab) }
                 </div>
-                { icon_button(icon::CROSS, lang.text(Phrase::PageClose), page.on_click(Change::Experiment(None))) }
+                { icon_button(icon::CROSS, lang.text(phrase::PageClose), page.on_click(Change::Experiment(None))) }
             </div>
             <div key={tab as u8} class="experiment" id="experiment" role="tabpanel" aria-labelledby="experiment-tab">
                 <p>{ lang.text(tab.purpose()) }</p>

@@ -11,6 +11,7 @@ use monscope_view::wording::action_text::{ActionForm, describe_action};
 use yew::prelude::*;
 
 use super::form::choice_input;
+use crate::phrase;
 use crate::state::PageHandle;
 
 /// The scenario that an experiment examines, and the faults that the form offers to add to it.
@@ -89,7 +90,7 @@ impl Subject {
     ) -> Html {
         if self.questions.is_empty() {
             return match self.scripted_fault() {
-                Some(fault) => self.describe_fault(Phrase::AskOwnFault, fault),
+                Some(fault) => self.describe_fault(phrase::AskOwnFault, fault),
                 None => Html::default(),
             };
         }
@@ -103,11 +104,11 @@ impl Subject {
 
         html! {
             <fieldset>
-                <legend>{ lang.text(Phrase::AskLegend) }</legend>
+                <legend>{ lang.text(phrase::AskLegend) }</legend>
                 <>{ for self.questions.iter().map(|choice| radio(Some(choice.topic), &choice.text.text(lang))) }</>
-                { radio(None, lang.text(Phrase::AskNoFault)) }
+                { radio(None, lang.text(phrase::AskNoFault)) }
                 if let Some(question) = selected_question {
-                    { self.describe_fault(Phrase::AskAddedFault, &question.fault) }
+                    { self.describe_fault(phrase::AskAddedFault, &question.fault) }
                 }
             </fieldset>
         }

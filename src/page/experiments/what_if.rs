@@ -10,7 +10,7 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use monscope_core::experiment::{Case, OutageSummary, WhatIf};
 use monscope_core::mon::{MonId, Span};
 use monscope_core::scenario::Origin;
-use monscope_core::text::{Lang, Phrase, tenths};
+use monscope_core::text::{Lang, tenths};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -18,12 +18,13 @@ use super::is_beside_cluster;
 use crate::browser::host::{focus, scroll_into_view};
 use crate::browser::{icon, now_ms, use_element};
 use crate::panels::inspected_run_selector;
+use crate::phrase;
 use crate::stage::svg;
 use crate::state::{Change, Experiment, PageHandle, RunHandle, use_page, use_run};
 
 pub(super) fn view(page: &PageHandle, opened_case: OpenedCaseHandle) -> Html {
     if page.run.story().has_unanswered_questions() {
-        return html! { <p>{ page.lang.text(Phrase::QuestionHidden) }</p> };
+        return html! { <p>{ page.lang.text(phrase::QuestionHidden) }</p> };
     }
     // The key discards the results when the user inspects the other run of a comparison.
     html! { <WhatIfView key={u8::from(page.for_inspected_run().run.is_second())} {opened_case} /> }
@@ -170,12 +171,12 @@ fn WhatIfView(WhatIfProps { opened_case }: &WhatIfProps) -> Html {
                 { view.single_failures_table() }
                 { view.pairs_table() }
                 if shown_case.is_some() {
-                    <p>{ view.lang.text(Phrase::WhatIfKept) }</p>
+                    <p>{ view.lang.text(phrase::WhatIfKept) }</p>
                     <button type="button" class="line" onclick={on_analyze}>
-                        { view.lang.text(Phrase::WhatIfAnalyze) }
+                        { view.lang.text(phrase::WhatIfAnalyze) }
                     </button>
                 }
-                <p class="dim">{ view.lang.text(Phrase::WhatIfNote) }</p>
+                <p class="dim">{ view.lang.text(phrase::WhatIfNote) }</p>
             }
         </div>
     }
@@ -247,7 +248,7 @@ fn open_run(page: &PageHandle, analysis: &AnalysisCell, failed_mons: &[MonId]) {
     if scenario.origin == Origin::Written {
         // The author's title no longer describes the run.
         let mons = format_names(page, failed_mons);
-        scenario.title = Phrase::WhatIfRun.with("mons", &mons).text(page.lang);
+        scenario.title = phrase::WhatIfRun.with("mons", &mons).text(page.lang);
     }
     page.open_playing(scenario, run.at - LEAD_IN);
 }
@@ -281,23 +282,23 @@ impl ResultsView<'_> {
     fn summary(&self) -> Html {
         let lang = self.lang;
         if self.what_if.never_settles() {
-            return html! { <p class="say">{ lang.text(Phrase::WhatIfHopeless) }</p> };
+            return html! { <p class="say">{ lang.text(phrase::WhatIfHopeless) }</p> };
         }
         if self.what_if.cases().is_empty() {
-            return html! { <p class="say">{ lang.text(Phrase::WhatIfSettles) }</p> };
+            return html! { <p class="say">{ lang.text(phrase::WhatIfSettles) }</p> };
         }
 
         let tolerated_failures = self.what_if.tolerated_failures() as u64;
         let phrase = match tolerated_failures {
-            0 => Phrase::WhatIfNoSpare,
-            1 => Phrase::WhatIfSpareOne,
-            _ => Phrase::WhatIfSpare,
+            0 => phrase::WhatIfNoSpare,
+            1 => phrase::WhatIfSpareOne,
+            _ => phrase::WhatIfSpare,
         };
         let line = phrase.with("spare", tolerated_failures).with("fatal", tolerated_failures + 1).line(lang);
 
         let finished_count = self.what_if.finished_count();
         let total = self.what_if.cases().len();
-        let progress = Phrase::WhatIfProgress.with("n", finished_count as u64).with("all", total as u64).text(lang);
+        let progress = phrase::WhatIfProgress.with("n", finished_count as u64).with("all", total as u64).text(lang);
 
         html! {
             <p class="say">{ svg::line(&line) }if finished_count < total { <small>{ progress }</small> }</p>
@@ -306,7 +307,7 @@ impl ResultsView<'_> {
 
     fn single_failures_table(&self) -> Html {
         let lang = self.lang;
-        let headings = [Phrase::WhatIfLose, Phrase::WhatIfLeads, Phrase::WhatIfQuorum, Phrase::WhatIfSeconds];
+        let headings = [phrase::WhatIfLose, phrase::WhatIfLeads, phrase::WhatIfQuorum, phrase::WhatIfSeconds];
         html! {
             <table class="losses">
                 <thead><tr>
@@ -323,17 +324,17 @@ impl ResultsView<'_> {
         let is_selected = self.page.failed_mons == case.lost;
         let content = match (case.survives(), case.summary()) {
             (Some(true), Some(answer)) => self.outcome_cells(&answer),
-            (None, _) => html! { <td colspan="3" class="dim">{ lang.text(Phrase::WhatIfWaits) }</td> },
+            (None, _) => html! { <td colspan="3" class="dim">{ lang.text(phrase::WhatIfWaits) }</td> },
             _ => html! { <td colspan="3">{ self.no_leader_text(case) }</td> },
         };
-        let label = html! { <>{ icon::OPEN.view() }<span>{ lang.text(Phrase::WhatIfOpen) }</span></> };
+        let label = html! { <>{ icon::OPEN.view() }<span>{ lang.text(phrase::WhatIfOpen) }</span></> };
 
         html! {
             <tr class={is_selected.then_some("here")}>
                 <th scope="row">
                     { format_names(self.page, &case.lost) }
                     if self.what_if.leader() == case.lost.first().copied() {
-                        <small>{ lang.text(Phrase::StateLeader) }</small>
+                        <small>{ lang.text(phrase::StateLeader) }</small>
                     }
                 </th>
                 { content }
@@ -353,7 +354,7 @@ impl ResultsView<'_> {
             None => (String::new(), String::new()),
         };
         let outage_text = self.lang.span_left(answer.run.outage);
-        let title = Phrase::WhatIfRange
+        let title = phrase::WhatIfRange
             .with("least", tenths(answer.shortest.as_micros()))
             .with("most", tenths(answer.longest.as_micros()))
             .text(self.lang);
@@ -379,7 +380,7 @@ impl ResultsView<'_> {
     fn no_leader_text(&self, case: &Case) -> Html {
         let total = self.what_if.monmap_size();
         let needed = self.what_if.needed();
-        let phrase = if case.survivor_count < needed { Phrase::WhatIfNobody } else { Phrase::WhatIfNever };
+        let phrase = if case.survivor_count < needed { phrase::WhatIfNobody } else { phrase::WhatIfNever };
         let text =
             phrase.with("left", case.survivor_count as u64).with("all", total as u64).with("need", needed as u64);
         svg::line(&text.line(self.lang))
@@ -402,12 +403,12 @@ impl ResultsView<'_> {
     fn describe_case(&self, case: &Case) -> String {
         let names = format_names(self.page, &case.lost);
         let (Some(true), Some(answer)) = (case.survives(), case.summary()) else {
-            let phrase = if case.runs.is_empty() { Phrase::WhatIfOpenNobody } else { Phrase::WhatIfOpenUnstable };
+            let phrase = if case.runs.is_empty() { phrase::WhatIfOpenNobody } else { phrase::WhatIfOpenUnstable };
             return phrase.with("mons", &names).with("left", case.survivor_count as u64).text(self.lang);
         };
 
         let leader = answer.run.final_quorum.map(|(leader, _)| format_names(self.page, &[leader])).unwrap_or_default();
-        Phrase::WhatIfOpenSays
+        phrase::WhatIfOpenSays
             .with("mons", &names)
             .with("leader", &leader)
             .with("span", self.lang.span_left(answer.run.outage))
@@ -442,7 +443,7 @@ impl ResultsView<'_> {
 
         html! {
             <section class="sect">
-                <h2>{ lang.text(Phrase::WhatIfPairs) }</h2>
+                <h2>{ lang.text(phrase::WhatIfPairs) }</h2>
                 <table class={classes!("pairs", (!has_labels).then_some("dense"))}>
                     <tbody>{ for rows.map(render_row) }</tbody>
                     <tfoot><tr><td></td>
@@ -464,7 +465,7 @@ impl ResultsView<'_> {
             }
             (Some(true), _) => ("", icon::CHECK.view()),
             (Some(false), _) if has_labels => {
-                let remaining_label = Phrase::WhatIfLeft.with("n", case.survivor_count as u64).text(lang);
+                let remaining_label = phrase::WhatIfLeft.with("n", case.survivor_count as u64).text(lang);
                 ("none", html! { <>{ icon::CROSS.view() }{ remaining_label }</> })
             }
             (Some(false), _) => ("none", icon::CROSS.view()),

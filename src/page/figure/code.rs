@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use monscope_core::mon::MonId;
 use monscope_core::sim::EventId;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::figure::calls::CallTarget;
 use monscope_view::figure::code::CodeSpec;
 use monscope_view::figure::subject::Subject;
@@ -17,6 +17,7 @@ use super::{Controller, use_controller};
 use crate::browser::host::set_scroll_top;
 use crate::browser::{rendered_scale, use_element};
 use crate::code::{DecisionButtons, DecisionView, Listing, about_monitor};
+use crate::phrase;
 use crate::state::{RunHandle, UpdateRate, use_run_at};
 
 /// What the code view follows.
@@ -125,8 +126,8 @@ pub(super) fn Code(CodeProps { controller, code }: &CodeProps) -> Html {
     html! {
         <div class={classes!("figure-code", printed_listing.is_some().then_some("prints-subject"))} part="code">
             <div class="code-tools"><DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} /></div>
-            <div class="code-pane" ref={pane} tabindex="0" role="group" aria-label={lang.text(Phrase::CodeTitle)}>
-                if !is_up { <p class="dim">{ about_monitor(Phrase::CodeDown, run, mon, lang) }</p> }
+            <div class="code-pane" ref={pane} tabindex="0" role="group" aria-label={lang.text(phrase::CodeTitle)}>
+                if !is_up { <p class="dim">{ about_monitor(phrase::CodeDown, run, mon, lang) }</p> }
                 { decision_or_listing(run, mon, function, event, lang) }
             </div>
             { (*printed_listing).clone() }
@@ -155,7 +156,7 @@ fn decision_or_listing(
     };
     html! {
         <div class="decision">
-            <p class="dim">{ about_monitor(Phrase::CodeWaiting, run, mon, lang) }</p>
+            <p class="dim">{ about_monitor(phrase::CodeWaiting, run, mon, lang) }</p>
             <div>
                 <p class="call-stack"><b>{ signature }</b></p>
                 if let Some(function) = listing {

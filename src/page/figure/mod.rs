@@ -12,7 +12,6 @@ mod view;
 use std::rc::Rc;
 
 use monscope_core::sim::Action;
-use monscope_core::text::Phrase;
 use monscope_view::figure::actions::action_label;
 use monscope_view::share::Shared;
 use web_sys::Element;
@@ -24,6 +23,7 @@ use super::stage::ring::Ring;
 use super::stage::verdict::rules_notice;
 use super::state::{RunHandle, UpdateRate, use_run_at};
 use super::widgets::{icon_button, page_link};
+use crate::phrase;
 use caption::Caption;
 use clicks::ClickHint;
 use code::Code;
@@ -58,10 +58,10 @@ pub(crate) fn Figure(FigureProps { controller, links, ring, page_url }: &FigureP
     let run = &controller.run;
     let lang = controller.lang;
     let title = controller.spec.scenario.title_in(lang);
-    let label = if title.is_empty() { lang.text(Phrase::FigureLabel) } else { title };
+    let label = if title.is_empty() { lang.text(phrase::FigureLabel) } else { title };
     let full_page_link = page_url.clone().map(|url| {
         let controller = controller.clone();
-        page_link(url, Phrase::FigureOpen, lang, move || {
+        page_link(url, phrase::FigureOpen, lang, move || {
             controller.run.with_player(|player| Shared::from_figure(&controller.spec, player).options())
         })
     });
@@ -161,9 +161,9 @@ fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
 
     html! {
         <div class="figure-clock">
-            <b role="timer" aria-label={controller.lang.text(Phrase::TimeNow)}>{ time_text }</b>
+            <b role="timer" aria-label={controller.lang.text(phrase::TimeNow)}>{ time_text }</b>
             if is_fast_forward {
-                <span role="img" aria-label={controller.lang.text(Phrase::FigureFastForward)}>
+                <span role="img" aria-label={controller.lang.text(phrase::FigureFastForward)}>
                     { icon::NEXT.view() }
                 </span>
             }
@@ -193,7 +193,7 @@ fn Playback(ControllerProps { controller }: &ControllerProps) -> Html {
 
     let lang = controller.lang;
     let (label, button_icon) =
-        if is_playing { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
+        if is_playing { (phrase::TimePause, icon::PAUSE) } else { (phrase::TimePlay, icon::PLAY) };
     let toggle = if is_playing { Controller::pause } else { Controller::play };
     let on_toggle = callback(controller, move |controller, _| toggle(controller));
     let on_replay = callback(controller, |controller, _| controller.replay());
@@ -203,7 +203,7 @@ fn Playback(ControllerProps { controller }: &ControllerProps) -> Html {
             <button type="button" class="solid" aria-label={lang.text(label)} title={lang.text(label)}
                 onclick={on_toggle}>{ button_icon.view() }</button>
             <Scrubber {controller} />
-            { icon_button(icon::REPLAY, lang.text(Phrase::FigureReplay), on_replay) }
+            { icon_button(icon::REPLAY, lang.text(phrase::FigureReplay), on_replay) }
         </div>
     }
 }
@@ -227,7 +227,7 @@ fn Actions(ControllerProps { controller }: &ControllerProps) -> Html {
     };
 
     html! {
-        <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.text(Phrase::FigureActions)}>
+        <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.text(phrase::FigureActions)}>
             { for controller.spec.actions.iter().zip(is_redundant_by_action).map(render_button) }
         </div>
     }

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::ConceptSet;
-use monscope_core::text::Phrase;
 use monscope_view::figure::clip::{Clip, ClipSegment};
 use monscope_view::wording::reword;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -14,6 +13,7 @@ use yew::prelude::*;
 use super::{Controller, ControllerProps, callback, use_controller};
 use crate::browser::keys::plain_key;
 use crate::browser::use_element;
+use crate::phrase;
 use crate::state::{RunHandle, UpdateRate};
 use crate::widgets::Slider;
 
@@ -44,7 +44,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
     };
     let phase_label = label_of(&clip.segments()[current_index], ConceptSet::EMPTY);
     let value_text = match paused_time_text {
-        Some(time) => Phrase::FigurePosition.with("phase", phase_label).with("time", time).text(lang),
+        Some(time) => phrase::FigurePosition.with("phase", phase_label).with("time", time).text(lang),
         None => phase_label.to_owned(),
     };
     let render_item = |(index, segment): (usize, &ClipSegment)| {
@@ -61,7 +61,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
     html! {
         <div {class} ref={root}>
             <ol aria-hidden="true">{ for clip.segments().iter().enumerate().map(render_item) }</ol>
-            <Slider max={SLIDER_STEPS as usize} input={slider} label={lang.text(Phrase::PhasesLabel)} {value_text}
+            <Slider max={SLIDER_STEPS as usize} input={slider} label={lang.text(phrase::PhasesLabel)} {value_text}
                 on_change={callback(controller, on_change)} onkeydown={callback(controller, on_key)} />
         </div>
     }

@@ -8,7 +8,7 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::text::{Phrase, stable_hash};
+use monscope_core::text::stable_hash;
 use monscope_view::page_url::{Mode, PageUrl, Symptom};
 use monscope_view::wording::caption::title;
 use wasm_bindgen::JsValue;
@@ -20,6 +20,7 @@ use super::entry_state::{EntryState, top_level_history};
 use super::run_store::RunStore;
 use super::{current_mode, requests_editor, restore_saved_run, shown_example, with_mode, with_step};
 use crate::browser::address;
+use crate::phrase;
 use crate::state::{EDITOR_TAB, FirstScreen, PageHandle, View, sandbox_scenario};
 
 thread_local! {
@@ -260,15 +261,15 @@ fn url_for_page(page: &PageHandle, reseeded_src: Option<&(String, u64)>) -> (Pag
 fn set_document_title(page: &PageHandle) {
     let lang = page.lang;
     let page_title = match (page.view, current_mode(page)) {
-        (View::Run, Mode::Troubleshoot) => lang.owned(Phrase::NavSimulation),
+        (View::Run, Mode::Troubleshoot) => lang.owned(phrase::NavSimulation),
         (View::Run, _) => page.run.with_player(|player| title(player.scenario(), lang).to_owned()),
         (_, mode) => match shown_example(page) {
-            Some(example) => Phrase::NavExample.with("symptom", lang.text(example.title()).replace('`', "")).text(lang),
+            Some(example) => phrase::NavExample.with("symptom", lang.text(example.title()).replace('`', "")).text(lang),
             None => lang.owned(mode.label()),
         },
     };
     if let Some(document) = window().and_then(|window| window.document()) {
-        document.set_title(&format!("{page_title} · {}", lang.text(Phrase::PageName)));
+        document.set_title(&format!("{page_title} · {}", lang.text(phrase::PageName)));
     }
 }
 

@@ -1,11 +1,11 @@
 //! The simulated output of Ceph commands in the Inspect panel.
 
 use monscope_core::mon::MonId;
-use monscope_core::text::Phrase;
 use monscope_view::panels::inspect::Inspect;
 use monscope_view::panels::inspect::ceph_output::{Command, OutputLine, print};
 use yew::prelude::*;
 
+use crate::phrase;
 use crate::state::PageHandle;
 use crate::widgets::{CopyButton, select};
 
@@ -18,7 +18,7 @@ pub(super) fn ceph_output(
     let lang = page.lang;
     let command = selected_command.unwrap_or(Command::ALL[0]);
     let Some(lines) = page.run.with_player(|player| print(player, mon, command)) else {
-        return html! { <p class="say">{ Phrase::CephNobody.with("mon", view.name.as_str()).text(lang) }</p> };
+        return html! { <p class="say">{ phrase::CephNobody.with("mon", view.name.as_str()).text(lang) }</p> };
     };
 
     let output_text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
@@ -32,11 +32,11 @@ pub(super) fn ceph_output(
         <>
             <div class="prompt">
                 <code>{ "$ " }{ command.prefix(&view.name) }{ " " }</code>
-                { select("", lang.text(Phrase::CephCommand), command_names, selected_index.unwrap_or(0), on_select) }
-                <CopyButton text={output_text} label={Phrase::CephCopy} />
+                { select("", lang.text(phrase::CephCommand), command_names, selected_index.unwrap_or(0), on_select) }
+                <CopyButton text={output_text} label={phrase::CephCopy} />
             </div>
             <pre class="printed" tabindex="0">{ for lines.iter().map(render_line) }</pre>
-            <p class="dim">{ lang.text(Phrase::CephNote) }</p>
+            <p class="dim">{ lang.text(phrase::CephNote) }</p>
         </>
     }
 }

@@ -3,18 +3,18 @@
 use monscope_core::mon::{Branch, MonId};
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::sim::{Event, EventId};
-use monscope_core::text::Phrase;
 use yew::prelude::*;
 
 use super::PanelEntry;
 use super::event_details::breakpoint_button;
 use super::inspect::inspected_monitor;
 use crate::code::{DecisionButtons, DecisionView};
+use crate::phrase;
 use crate::state::{CODE_TAB, Change, Dialog, Followed, PageHandle, RunHandle, UpdateRate, use_page, use_run_at};
 use crate::widgets::select;
 
 pub(super) const PANEL: PanelEntry =
-    PanelEntry { id: CODE_TAB, title: Phrase::CodeTitle, shortcut_key: "2", view: |_| html! { <CodeView /> } };
+    PanelEntry { id: CODE_TAB, title: phrase::CodeTitle, shortcut_key: "2", view: |_| html! { <CodeView /> } };
 
 /// Returns what the tab follows. Until the reader chooses, that is the event or the monitor in the URL.
 fn followed(page: &PageHandle) -> Followed {
@@ -102,21 +102,21 @@ fn CodeView() -> Html {
     html! {
         <div class="panel">
             <div class="code-tools">
-                { select("line", lang.text(Phrase::CodeMonitor), page.full_names(), mon.index(), on_select) }
+                { select("line", lang.text(phrase::CodeMonitor), page.full_names(), mon.index(), on_select) }
                 <DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} />
                 if can_practice {
                     <button type="button" class="line start-practice" onclick={on_practice}>
-                        { lang.text(Phrase::PracticeTitle) }
+                        { lang.text(phrase::PracticeTitle) }
                     </button>
                 }
             </div>
-            if !is_up { <p class="dim">{ Phrase::CodeDown.with("mon", page.full_name(mon)).text(lang) }</p> }
+            if !is_up { <p class="dim">{ phrase::CodeDown.with("mon", page.full_name(mon)).text(lang) }</p> }
             <DecisionView run={run.clone()} {mon} {event} {lang} {on_story} />
             if let Some(decision) = decision {
                 <p class="code-links">
                     if page.parts.has(Panel::Why) {
                         <button type="button" class="text-button" onclick={on_explain}>
-                            { lang.text(Phrase::WhyExplain) }
+                            { lang.text(phrase::WhyExplain) }
                         </button>
                     }
                     { breakpoint_button(page, event, "text-button") }
@@ -129,5 +129,5 @@ fn CodeView() -> Html {
 
 fn reference_link(page: &PageHandle, branch: Branch) -> Html {
     let onclick = page.on_click(Change::Dialog(Dialog::Reference(branch)));
-    html! { <button type="button" class="text-button" {onclick}>{ page.lang.text(Phrase::WhyReference) }</button> }
+    html! { <button type="button" class="text-button" {onclick}>{ page.lang.text(phrase::WhyReference) }</button> }
 }

@@ -1,11 +1,12 @@
 //! The causes and effects of the selected or latest event, shown in the Why panel.
 
 use monscope_core::sim::EventId;
-use monscope_core::text::{Phrase, tenths};
+use monscope_core::text::tenths;
 use monscope_view::panels::why::{Cause, effects, explain};
 use yew::prelude::*;
 
 use crate::browser::icon;
+use crate::phrase;
 use crate::stage::prose::with_terms;
 use crate::stage::svg;
 use crate::state::{Change, Jump, PageHandle, use_page, use_run};
@@ -75,7 +76,7 @@ pub(super) fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -
     html! {
         <div class="panel why">
             <button type="button" class="line way-back" onclick={on_close.reform(|_| ())}>
-                { icon::BACK.view() }{ page.lang.text(Phrase::EpisodeBack) }
+                { icon::BACK.view() }{ page.lang.text(phrase::EpisodeBack) }
             </button>
             { back_button(page) }
             <h2 class="what">{ svg::headline(&why.head) }</h2>
@@ -87,8 +88,8 @@ pub(super) fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -
             { render_causes(page, &why.causes, is_expanded, on_expand, &on_jump) }
             <section class="sect">
                 <h3>
-                    { page.lang.text(Phrase::WhyEffects) }
-                    if effects.is_empty() { <span>{ page.lang.text(Phrase::WhyNoEffects) }</span> }
+                    { page.lang.text(phrase::WhyEffects) }
+                    if effects.is_empty() { <span>{ page.lang.text(phrase::WhyNoEffects) }</span> }
                 </h3>
                 <ol class="chain">{ for effects.iter().map(|effect| cause_line(page, effect, &on_jump)) }</ol>
             </section>
@@ -106,7 +107,7 @@ fn code_button(page: &PageHandle, event: EventId) -> Option<Html> {
         page.select_decision(event);
         page.dispatch(Change::Tab(super::code::PANEL.id));
     });
-    let label = page.lang.text(Phrase::CodeShow);
+    let label = page.lang.text(phrase::CodeShow);
     Some(html! { <button type="button" class="text-button show-code" {onclick}>{ label }</button> })
 }
 
@@ -125,7 +126,7 @@ pub(super) fn jump_to_event(page: &PageHandle, target_event: EventId) {
 
 fn back_button(page: &PageHandle) -> Html {
     let Some((&last_jump, earlier_jumps)) = jumps(page).split_last() else { return Html::default() };
-    let label = Phrase::WhyReturn.with("at", tenths(last_jump.previous_time.as_micros())).text(page.lang);
+    let label = phrase::WhyReturn.with("at", tenths(last_jump.previous_time.as_micros())).text(page.lang);
 
     let earlier_jumps = earlier_jumps.to_vec();
     let onclick = page.callback(move |page, _: MouseEvent| {
@@ -151,7 +152,7 @@ pub(super) fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class
         let branch = event.branch()?;
         Some((mon, branch.id(), player.starting_rank(mon).0))
     });
-    let title = breakpoint.map(|(mon, ..)| Phrase::WhyStopTitle.with("mon", page.full_name(mon)).text(lang));
+    let title = breakpoint.map(|(mon, ..)| phrase::WhyStopTitle.with("mon", page.full_name(mon)).text(lang));
 
     let onclick = page.callback(move |page, _: MouseEvent| {
         let Some((_, branch_id, rank)) = breakpoint else { return };
@@ -163,7 +164,7 @@ pub(super) fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class
 
     html! {
         <button type="button" {class} {title} disabled={breakpoint.is_none()} {onclick}>
-            { lang.text(Phrase::WhyStop) }
+            { lang.text(phrase::WhyStop) }
         </button>
     }
 }
@@ -181,8 +182,8 @@ fn render_causes(
 
     let lang = page.lang;
     let count_label = match causes.len() {
-        1 => lang.owned(Phrase::WhyCause),
-        n => Phrase::WhyCauses.with("n", n as u64).text(lang),
+        1 => lang.owned(phrase::WhyCause),
+        n => phrase::WhyCauses.with("n", n as u64).text(lang),
     };
 
     // Collapse the middle, because the latest and the earliest causes are the most informative.
@@ -197,12 +198,12 @@ fn render_causes(
 
     html! {
         <section class="sect">
-            <h3>{ lang.text(Phrase::WhyBecause) }<span>{ count_label }</span></h3>
+            <h3>{ lang.text(phrase::WhyBecause) }<span>{ count_label }</span></h3>
             <ol class="chain">
                 { for causes[..leading_count].iter().map(render_cause) }
                 if hidden_count > 0 {
                     <li><button type="button" class="more" onclick={on_expand}>
-                        { Phrase::WhyMore.with("n", hidden_count as u64).text(lang) }
+                        { phrase::WhyMore.with("n", hidden_count as u64).text(lang) }
                     </button></li>
                 }
                 { for causes[leading_count + hidden_count..].iter().map(render_cause) }
@@ -229,7 +230,7 @@ fn cause_line(page: &PageHandle, cause: &Cause, on_jump: &Callback<EventId>) -> 
                 <span class="what">
                     <span>{ &cause.text }</span>
                     if cause.times > 1 {
-                        <small>{ Phrase::WhyTimes.with("n", u64::from(cause.times)).text(page.lang) }</small>
+                        <small>{ phrase::WhyTimes.with("n", u64::from(cause.times)).text(page.lang) }</small>
                     }
                 </span>
             </button>

@@ -12,13 +12,14 @@ use super::PanelEntry;
 use super::ceph_output::ceph_output;
 use super::event_details::explained_event;
 use super::scores::heat_map;
+use crate::phrase;
 use crate::stage::prose::with_terms;
 use crate::stage::svg;
 use crate::state::{Change, PageHandle, use_page, use_run};
 use crate::widgets::{select, toggle_group};
 
 pub(super) const PANEL: PanelEntry =
-    PanelEntry { id: "inspect", title: Phrase::InspectTitle, shortcut_key: "5", view: |_| html! { <InspectView /> } };
+    PanelEntry { id: "inspect", title: phrase::InspectTitle, shortcut_key: "5", view: |_| html! { <InspectView /> } };
 
 const TIMER_BAR_WIDTH_PX: u32 = 132;
 
@@ -58,7 +59,7 @@ fn InspectView() -> Html {
     };
 
     let view = page.run.with_player(|player| inspect(player, mon, (*previous_state).as_ref(), lang));
-    let formats = [(false, lang.text(Phrase::InspectFields)), (true, lang.text(Phrase::InspectCeph))];
+    let formats = [(false, lang.text(phrase::InspectFields)), (true, lang.text(phrase::InspectCeph))];
 
     let on_select_format = {
         let selected_command = selected_command.setter();
@@ -73,7 +74,7 @@ fn InspectView() -> Html {
             <div class="who">
                 { monitor_icon(&view) }
                 <div>
-                    { select("name", lang.text(Phrase::InspectMonitor), page.full_names(), mon.index(),
+                    { select("name", lang.text(phrase::InspectMonitor), page.full_names(), mon.index(),
                         on_select_monitor) }
                     <p>{ svg::line(&view.summary) }</p>
                 </div>
@@ -119,9 +120,9 @@ fn fields_view(page: &PageHandle, view: &Inspect) -> Html {
         <>
             { belief_table(page, view, lang) }
             if is_up { { scores_above } }
-            { field_list(&view.disk, Phrase::InspectDisk, Phrase::InspectDiskNote, lang) }
+            { field_list(&view.disk, phrase::InspectDisk, phrase::InspectDiskNote, lang) }
             if is_up {
-                { field_list(&view.memory, Phrase::InspectMemory, Phrase::InspectMemoryNote, lang) }
+                { field_list(&view.memory, phrase::InspectMemory, phrase::InspectMemoryNote, lang) }
                 { timer_list(&view.timers, lang) }
                 { scores_below }
             }
@@ -142,11 +143,11 @@ pub(super) fn section(lang: Lang, title: Phrase, note: &str, content: Html) -> H
 /// Renders a table that compares the monitor's view of the cluster with the actual state.
 fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     if view.beliefs.is_empty() {
-        return html! { <p class="say">{ Phrase::InspectDown.with("mon", view.name.as_str()).text(lang) }</p> };
+        return html! { <p class="say">{ phrase::InspectDown.with("mon", view.name.as_str()).text(lang) }</p> };
     }
 
-    let belief_heading = Phrase::InspectBelieves.with("mon", &view.name).text(lang);
-    let truth_heading = Phrase::InspectTruth.with("at", thousandths(page.run.now().as_micros())).text(lang);
+    let belief_heading = phrase::InspectBelieves.with("mon", &view.name).text(lang);
+    let truth_heading = phrase::InspectTruth.with("at", thousandths(page.run.now().as_micros())).text(lang);
     let render_row = |belief: &Belief| {
         html! {
             <tr>
@@ -174,7 +175,7 @@ fn field_list(fields: &[FieldRow], title: Phrase, note: Phrase, lang: Lang) -> H
                 <dt>{ field.name }</dt>
                 <dd>
                     if field.changed {
-                        <i class="fresh" role="img" aria-label={lang.text(Phrase::InspectChanged)}></i>
+                        <i class="fresh" role="img" aria-label={lang.text(phrase::InspectChanged)}></i>
                     }
                     <span>{ &field.value }</span>
                     if !field.note.is_empty() {
@@ -212,15 +213,15 @@ fn timer_list(timers: &[Countdown], lang: Lang) -> Html {
     };
 
     let rows = html! { <dl class="known">{ for timers.iter().map(render_row) }</dl> };
-    let note = lang.text(Phrase::InspectTimersNote);
-    section(lang, Phrase::InspectTimers, note, rows)
+    let note = lang.text(phrase::InspectTimersNote);
+    section(lang, phrase::InspectTimers, note, rows)
 }
 
 fn message_list(page: &PageHandle, view: &Inspect) -> Html {
     let lang = page.lang;
     if view.messages.is_empty() {
-        let placeholder = html! { <p class="dim">{ lang.text(Phrase::InspectQuiet) }</p> };
-        return section(lang, Phrase::InspectWire, "", placeholder);
+        let placeholder = html! { <p class="dim">{ lang.text(phrase::InspectQuiet) }</p> };
+        return section(lang, phrase::InspectWire, "", placeholder);
     }
 
     let render_row = |message: &MessageRow| {
@@ -239,10 +240,10 @@ fn message_list(page: &PageHandle, view: &Inspect) -> Html {
             { for view.messages.iter().take(MAX_LISTED_MESSAGES).map(render_row) }
             if hidden_count > 0 {
                 <li><span></span><span class="dim">
-                    { Phrase::WhyMore.with("n", hidden_count as u64).text(lang) }
+                    { phrase::WhyMore.with("n", hidden_count as u64).text(lang) }
                 </span></li>
             }
         </ul>
     };
-    section(lang, Phrase::InspectWire, &view.message_count, rows)
+    section(lang, phrase::InspectWire, &view.message_count, rows)
 }

@@ -15,12 +15,13 @@ use super::event_details::{breakpoint_button, select_event};
 use crate::browser::host::set_scroll_top;
 use crate::browser::keys::plain_key;
 use crate::browser::{SizeObserver, has_coarse_pointer, use_element};
+use crate::phrase;
 use crate::stage::svg;
 use crate::state::{PageHandle, RunHandle, use_page, use_run};
 use crate::widgets::{select, toggle_group};
 
 pub(super) const PANEL: PanelEntry =
-    PanelEntry { id: "log", title: Phrase::LogTitle, shortcut_key: "6", view: |_| html! { <LogView /> } };
+    PanelEntry { id: "log", title: phrase::LogTitle, shortcut_key: "6", view: |_| html! { <LogView /> } };
 
 /// Returns the row height in pixels, which is larger on touchscreens. Must match the style sheet.
 fn row_height() -> usize {
@@ -91,7 +92,7 @@ fn LogView() -> Html {
     use_scroll_position(&list, &viewport, past_row_count, row_count, *follow_state);
 
     let lang = page.lang;
-    let follow_options = [(true, lang.text(Phrase::LogFollow)), (false, lang.text(Phrase::LogHold))];
+    let follow_options = [(true, lang.text(phrase::LogFollow)), (false, lang.text(phrase::LogHold))];
     let chosen_row = keyboard_event.or(page.selected_event).and_then(|event| cache.log.index_of(event));
     let cursor = chosen_row.unwrap_or(past_row_count.saturating_sub(1));
     let chosen_event = match chosen_row.map(|index| rows[index]) {
@@ -130,7 +131,7 @@ fn LogView() -> Html {
                 onclick={on_click(&on_select)} onkeydown={on_key(rows, cursor, &keyboard_event, &list, &on_select)}
                 onwheel={on_user_scroll.reform(|event: WheelEvent| event.delta_y() < 0.0)}
                 ontouchmove={on_user_scroll.reform(|_: TouchEvent| true)}
-                tabindex="0" role="listbox" aria-label={lang.text(Phrase::LogTitle)}
+                tabindex="0" role="listbox" aria-label={lang.text(phrase::LogTitle)}
                 aria-activedescendant={rendered.contains(&cursor).then(|| row_id(cursor))}>
                 if row_count == 0 {
                     <p class="dim">{ lang.text(empty_message(&cache.log)) }</p>
@@ -223,7 +224,7 @@ impl RowView<'_> {
             LogRow::Earlier(_) => html! {
                 <li key={index} class={classes!("quiet", cursor_class)} role="option" id={row_id(index)}
                     data-event={row.event().map(|event| event.get().to_string())}>
-                    <span>{ lang.text(Phrase::LogEarlier) }</span>
+                    <span>{ lang.text(phrase::LogEarlier) }</span>
                 </li>
             },
             LogRow::Event(_) => {
@@ -240,7 +241,7 @@ impl RowView<'_> {
 
 /// Returns the message that explains why the log has no lines.
 const fn empty_message(log: &Log) -> Phrase {
-    if log.all() == 0 { Phrase::LogEmpty } else { Phrase::LogNothing }
+    if log.all() == 0 { phrase::LogEmpty } else { phrase::LogNothing }
 }
 
 fn row_id(index: usize) -> String {
@@ -252,11 +253,11 @@ fn count_text(log: &Log, lang: Lang) -> String {
     let count = log.lines();
     let total = log.all();
     if count != total {
-        return Phrase::LogSome.with("n", u64::from(count)).with("all", u64::from(total)).text(lang);
+        return phrase::LogSome.with("n", u64::from(count)).with("all", u64::from(total)).text(lang);
     }
     match count {
-        1 => lang.owned(Phrase::LogLine),
-        count => Phrase::LogLines.with("n", u64::from(count)).text(lang),
+        1 => lang.owned(phrase::LogLine),
+        count => phrase::LogLines.with("n", u64::from(count)).text(lang),
     }
 }
 
@@ -387,13 +388,13 @@ fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
 
     // The first option stands for all monitors, so each monitor's option is at its index plus one.
     let mut monitors = page.full_names();
-    monitors.insert(0, lang.owned(Phrase::LogAllMonitors));
+    monitors.insert(0, lang.owned(phrase::LogAllMonitors));
     let monitor_index = filter.mon.map_or(0, |mon| mon.index() + 1);
     let on_monitor = on_filter_select(filter, |filter, index| {
         filter.mon = index.checked_sub(1).map(|mon| MonId(mon as u8));
     });
 
-    let branch_label = lang.text(Phrase::LogBranch);
+    let branch_label = lang.text(phrase::LogBranch);
     let on_branch_input = {
         let filter = filter.clone();
         Callback::from(move |event: InputEvent| {
@@ -410,8 +411,8 @@ fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
     };
     html! {
         <div class="filters">
-            { dropdown(Phrase::LogKinds, kind_labels.to_vec(), kind_index.unwrap_or(0), on_kind) }
-            { dropdown(Phrase::LogMonitors, monitors, monitor_index, on_monitor) }
+            { dropdown(phrase::LogKinds, kind_labels.to_vec(), kind_index.unwrap_or(0), on_kind) }
+            { dropdown(phrase::LogMonitors, monitors, monitor_index, on_monitor) }
             <input type="search" class={chip_classes(!filter.branch.is_empty())} placeholder={branch_label}
                 aria-label={branch_label}
                 value={filter.branch.clone()} oninput={on_branch_input} spellcheck="false" autocomplete="off" />

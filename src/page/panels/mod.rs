@@ -23,6 +23,7 @@ use yew::prelude::*;
 use super::browser::icon;
 use super::state::{Change, PageHandle, use_page, use_run};
 use super::widgets::{icon_button, on_tab_list_key};
+use crate::phrase;
 
 pub(crate) struct PanelEntry {
     /// Identifies the panel in the DOM and, where supported, in the `panel` and `show` URL parameters.
@@ -86,13 +87,13 @@ pub(crate) fn Panels(&PanelsProps { in_story }: &PanelsProps) -> Html {
     html! {
         <aside>
             <div class={classes!("tabs", is_closed.then_some("closed"))} part="tabs">
-                <div role="tablist" aria-label={page.lang.text(Phrase::TabsLabel)}
+                <div role="tablist" aria-label={page.lang.text(phrase::TabsLabel)}
                     onkeydown={Callback::from(on_tab_list_key)}>
                     { for panels.iter().copied().map(render_tab) }
                 </div>
                 if has_collapse_button {
                     <span class="fold">
-                        { icon_button(icon::CROSS, page.lang.text(Phrase::PanelCollapse),
+                        { icon_button(icon::CROSS, page.lang.text(phrase::PanelCollapse),
                             page.on_click(Change::CollapseWhy)) }
                     </span>
                 }
@@ -130,7 +131,7 @@ pub(crate) fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html 
         return Html::default();
     };
     if in_story || second_page.run.is_recorded() {
-        let text = Phrase::CompareInspectedIs.with("run", page.run_label().unwrap_or_default()).text(page.lang);
+        let text = phrase::CompareInspectedIs.with("run", page.run_label().unwrap_or_default()).text(page.lang);
         return html! { <p class="inspected-run">{ text }</p> };
     }
 
@@ -143,7 +144,7 @@ pub(crate) fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html 
     };
     html! {
         <p class="inspected-run">
-            <span class="choice" role="group" aria-label={page.lang.text(Phrase::CompareInspected)}>
+            <span class="choice" role="group" aria-label={page.lang.text(phrase::CompareInspected)}>
                 { render_button(PageHandle::new(&page.run.first(), &page.ui)) }{ render_button(second_page) }
             </span>
         </p>

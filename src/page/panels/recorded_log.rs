@@ -1,12 +1,12 @@
 //! The events of a recording, each with its causes and the log lines that prove it.
 
 use monscope_core::mon::Time;
-use monscope_core::text::Phrase;
 use monscope_view::source::{EventRow, QuotedLine};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::browser::host::{focus, scroll_within};
+use crate::phrase;
 use crate::stage::svg::provenance_mark;
 use crate::state::{Change, PageHandle, UpdateRate, use_page, use_run_at};
 
@@ -45,16 +45,16 @@ pub(crate) fn RecordedLog() -> Html {
         <div class="recorded-log">
             if let Some(mon) = page.selected.and_then(|id| scene.mon(id)) {
                 <p class="log-filter">
-                    <span>{ Phrase::RecordedOnly.with("mon", &mon.name).text(lang) }</span>
+                    <span>{ phrase::RecordedOnly.with("mon", &mon.name).text(lang) }</span>
                     <button type="button" class="line" onclick={clear_filter}>
-                        { lang.text(Phrase::RecordedAll) }
+                        { lang.text(phrase::RecordedAll) }
                     </button>
                 </p>
             }
             if rows.is_empty() {
-                <p>{ lang.text(Phrase::RecordedNoEvents) }</p>
+                <p>{ lang.text(phrase::RecordedNoEvents) }</p>
             }
-            <ol ref={list} tabindex="-1" aria-label={lang.text(Phrase::RecordedEvents)}>
+            <ol ref={list} tabindex="-1" aria-label={lang.text(phrase::RecordedEvents)}>
                 { for event_rows(page, &rows, current_index) }
             </ol>
         </div>
@@ -86,12 +86,12 @@ fn event_row(page: &PageHandle, event: &EventRow, key: String, is_current: bool)
     // Seek to the end of the millisecond, so that the event has already happened.
     let at = Time(event.at_ms * 1_000 + 999);
     let render_cause = |cause: &String| {
-        html! { <p class="cause">{ with_code(&Phrase::RecordedCause.with("what", cause).text(lang)) }</p> }
+        html! { <p class="cause">{ with_code(&phrase::RecordedCause.with("what", cause).text(lang)) }</p> }
     };
     let render_log_line = |QuotedLine { file, number, text }: &QuotedLine| {
         html! { <p><span>{ format!("{file}:{number}") }</span>{ " " }<code>{ text.clone() }</code></p> }
     };
-    let count_phrase = if event.lines.len() == 1 { Phrase::RecordedLine } else { Phrase::RecordedLines };
+    let count_phrase = if event.lines.len() == 1 { phrase::RecordedLine } else { phrase::RecordedLines };
 
     html! {
         <li {key} aria-current={is_current.then_some("time")}>

@@ -3,7 +3,7 @@
 use monscope_core::mon::Branch;
 use monscope_core::mon::branches::{BRANCHES, Procedure};
 use monscope_core::scenario::parse;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::learn::manual::{Section, Topic};
 use monscope_view::panels::code::Listings;
 use monscope_view::panels::why::ids_of;
@@ -11,6 +11,7 @@ use monscope_view::wording::branch_texts;
 use yew::prelude::*;
 
 use crate::code::Listing;
+use crate::phrase;
 use crate::state::{Change, PageHandle, use_page};
 use crate::widgets::{Modal, load_chapter, render_blocks, use_loaded, with_code};
 
@@ -31,8 +32,8 @@ pub(crate) fn ReferenceDialog(props: &ReferenceProps) -> Html {
     let section = chapter.map(|sections| sections?.into_iter().nth(section_index));
     let explanation = match &section {
         Some(Some(section)) => section_view(page, section),
-        Some(None) => html! { <p role="alert">{ lang.text(Phrase::ManualUnavailable) }</p> },
-        None => html! { <p role="status">{ lang.text(Phrase::ManualLoading) }</p> },
+        Some(None) => html! { <p role="alert">{ lang.text(phrase::ManualUnavailable) }</p> },
+        None => html! { <p role="status">{ lang.text(phrase::ManualLoading) }</p> },
     };
     let has_rule_off = page.run.with_player(|player| !player.scenario().rules_off.is_empty());
     let procedures = procedures_starting_with(current_branch.procedure());
@@ -42,15 +43,15 @@ pub(crate) fn ReferenceDialog(props: &ReferenceProps) -> Html {
             <dl>{ branch_entry(current_branch, Some("here"), lang) }</dl>
             { listing_view(page, current_branch) }
             if has_rule_off {
-                <p>{ lang.text(Phrase::ReferenceDescribesCeph) }</p>
+                <p>{ lang.text(phrase::ReferenceDescribesCeph) }</p>
             }
             <div class="manual">{ explanation }</div>
-            <h3>{ lang.text(Phrase::ReferenceTitle) }</h3>
-            <p>{ lang.text(Phrase::ReferenceHint) }</p>
+            <h3>{ lang.text(phrase::ReferenceTitle) }</h3>
+            <p>{ lang.text(phrase::ReferenceHint) }</p>
             { for procedures.iter().map(|procedure| procedure_section(*procedure, lang)) }
         </div>
     };
-    html! { <Modal title={lang.text(Phrase::ManualTitle)} is_sticky=false>{ children }</Modal> }
+    html! { <Modal title={lang.text(phrase::ManualTitle)} is_sticky=false>{ children }</Modal> }
 }
 
 /// Lists every procedure once, with `first` at the front.
@@ -90,7 +91,7 @@ fn listing_view(page: &PageHandle, branch: Branch) -> Option<Html> {
     Some(html! {
         <>
             <p class="call-stack">
-                <b>{ &function.signature }</b><small>{ page.lang.text(Phrase::CodePseudocode) }</small>
+                <b>{ &function.signature }</b><small>{ page.lang.text(phrase::CodePseudocode) }</small>
             </p>
             <Listing {function} lang={page.lang} />
         </>
@@ -109,7 +110,7 @@ fn section_view(page: &PageHandle, section: &Section) -> Html {
         <>
             <h3>{ with_code(&section.title) }</h3>
             { render_blocks(&section.blocks) }
-            <button type="button" class="line" {onclick}>{ page.lang.text(Phrase::ManualExample) }</button>
+            <button type="button" class="line" {onclick}>{ page.lang.text(phrase::ManualExample) }</button>
         </>
     }
 }

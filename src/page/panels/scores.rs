@@ -1,11 +1,12 @@
 //! The connection scores in the Inspect panel.
 
 use monscope_core::mon::Rank;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::panels::inspect::{Cell, Scores};
 use yew::prelude::*;
 
 use super::inspect::{MAX_LABELED_MONITORS, section};
+use crate::phrase;
 
 fn format_score(ten_thousandths: u32) -> String {
     format!("{}.{:04}", ten_thousandths / 10_000, ten_thousandths % 10_000)
@@ -36,14 +37,14 @@ pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
     } else {
         html! { <div class="score-tables">{ table }{ total_table(scores, lang) }</div> }
     };
-    section(lang, Phrase::InspectScores, lang.text(Phrase::InspectScoresNote), content)
+    section(lang, phrase::InspectScores, lang.text(phrase::InspectScoresNote), content)
 }
 
 /// Returns the heading of each kind of total, and its value for each rank.
 fn totals(scores: &Scores, lang: Lang) -> Vec<(&'static str, &[u32])> {
-    let mut totals = vec![(lang.text(Phrase::InspectTotal), scores.live.as_slice())];
+    let mut totals = vec![(lang.text(phrase::InspectTotal), scores.live.as_slice())];
     if !scores.frozen.is_empty() {
-        totals.push((lang.text(Phrase::InspectFrozen), scores.frozen.as_slice()));
+        totals.push((lang.text(phrase::InspectFrozen), scores.frozen.as_slice()));
     }
     totals
 }
@@ -65,7 +66,7 @@ fn score_cell(from: usize, to: usize, cell: Option<Cell>, has_labels: bool, lang
     let class = if cell.alive { shade_class } else { "dead" };
 
     let score = format_score(cell.score.into());
-    let phrase = if cell.alive { Phrase::InspectScore } else { Phrase::InspectScoreDead };
+    let phrase = if cell.alive { phrase::InspectScore } else { phrase::InspectScoreDead };
     let title = phrase.with("from", from as u64).with("to", to as u64).with("score", score.as_str()).text(lang);
     html! { <td {class} title={title.clone()} aria-label={title}>if has_labels { { score } }</td> }
 }
@@ -89,7 +90,7 @@ fn total_table(scores: &Scores, lang: Lang) -> Html {
 
     html! {
         <table class="heat">
-            <thead><tr><th scope="col">{ lang.text(Phrase::InspectScoreRank) }</th>{ for column_headings }</tr></thead>
+            <thead><tr><th scope="col">{ lang.text(phrase::InspectScoreRank) }</th>{ for column_headings }</tr></thead>
             <tbody>{ for scores.ranks.iter().enumerate().map(render_row) }</tbody>
         </table>
     }

@@ -1,14 +1,14 @@
 //! The tab of the sequence diagram.
 
-use monscope_core::text::Phrase;
 use yew::prelude::*;
 
 use super::PanelEntry;
+use crate::phrase;
 use crate::sequence::SequenceDiagram;
 
 pub(super) const PANEL: PanelEntry = PanelEntry {
     id: "sequence",
-    title: Phrase::SequenceTitle,
+    title: phrase::SequenceTitle,
     shortcut_key: "3",
     view: |page| {
         let on_select = page.callback(|page, event| page.select_decision(event));

@@ -1,7 +1,6 @@
 //! The Why panel: the steps and conclusion of the current episode, or the details of a selected event.
 
 use monscope_core::mon::{Span, Time};
-use monscope_core::text::Phrase;
 use monscope_view::episodes::{ConclusionText, EpisodeText, StepText, repair_label};
 use monscope_view::source::Direction;
 use monscope_view::stage::verdict::verdict;
@@ -13,12 +12,13 @@ use super::event_details::{EventDetails, select_event};
 use super::votes::vote_buttons;
 use crate::browser::host::set_scroll_top;
 use crate::browser::{SizeObserver, use_element};
+use crate::phrase;
 use crate::stage::{prose, svg};
 use crate::state::{Change, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
 use crate::widgets::{step_buttons, translatable, with_stage_in_view};
 
 pub(crate) const PANEL: PanelEntry =
-    PanelEntry { id: "why", title: Phrase::WhyTitle, shortcut_key: "1", view: |_| html! { <WhyView /> } };
+    PanelEntry { id: "why", title: phrase::WhyTitle, shortcut_key: "1", view: |_| html! { <WhyView /> } };
 
 /// The number of earlier episodes that are summarized above the current one.
 const EARLIER_EPISODES: usize = 3;
@@ -70,7 +70,7 @@ fn WhyView() -> Html {
         return html! { <EventDetails on_close={on_follow_events(false)} /> };
     }
     let Some(EpisodeText { start, title, steps, conclusion }) = &current else {
-        return html! { <div class="panel why"><p class="dim">{ page.lang.text(Phrase::WhyNothing) }</p></div> };
+        return html! { <div class="panel why"><p class="dim">{ page.lang.text(phrase::WhyNothing) }</p></div> };
     };
 
     let episodes_after_startup = episodes.iter().filter(|episode| episode.start > Time::ZERO);
@@ -85,8 +85,8 @@ fn WhyView() -> Html {
             <div class="panel why episodes" ref={root}>
                 { for episodes_after_startup.map(|episode| earlier_episode(page, episode)) }
                 if is_untouched {
-                    <h2>{ translatable(page.lang.text(Phrase::EpisodeInviteTitle)) }</h2>
-                    <p class="answer">{ translatable(page.lang.text(Phrase::EpisodeInvite)) }</p>
+                    <h2>{ translatable(page.lang.text(phrase::EpisodeInviteTitle)) }</h2>
+                    <p class="answer">{ translatable(page.lang.text(phrase::EpisodeInvite)) }</p>
                 } else {
                     <h2>{ translatable(title) }</h2>
                     <ol class="episode-steps">
@@ -98,7 +98,7 @@ fn WhyView() -> Html {
                 }
                 if !page.run.is_playing() {
                     <button type="button" class="text-button" onclick={on_follow_events(true).reform(|_| ())}>
-                        { page.lang.text(Phrase::EpisodeLatestEvent) }
+                        { page.lang.text(phrase::EpisodeLatestEvent) }
                     </button>
                 }
             </div>
@@ -131,7 +131,7 @@ fn footer(page: &PageHandle) -> Html {
     let on_turn = |direction| with_stage_in_view(page.callback(move |page, _| turn_step(page, direction)));
     let on_back = can_go_back.then(|| on_turn(Direction::Back));
     let on_next = can_continue.then(|| on_turn(Direction::Forward));
-    let main = (page.lang.owned(Phrase::StoryContinue), on_next);
+    let main = (page.lang.owned(phrase::StoryContinue), on_next);
 
     html! {
         <div class={classes!("why-foot", page.run.is_stepping().then_some("stepping"))}>
@@ -180,14 +180,14 @@ fn step_item(page: &PageHandle, step: &StepText, is_latest: bool) -> Html {
                 { translatable(svg::line(&step.text)) }
             </button>
             if lists_votes {
-                <div role="group" aria-label={page.lang.text(Phrase::VotesLabel)}>
+                <div role="group" aria-label={page.lang.text(phrase::VotesLabel)}>
                     { vote_buttons(page, &step.votes, false) }
                 </div>
             }
             if is_latest {
                 <button type="button" class="text-button"
                     onclick={page.on_single_click(move |page| select_event(page, event))}>
-                    { page.lang.text(Phrase::EpisodeDetails) }
+                    { page.lang.text(phrase::EpisodeDetails) }
                 </button>
             }
         </li>
@@ -231,13 +231,13 @@ pub(crate) fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, rep
             <p class="answer">{ prose::with_terms(&conclusion.summary) }</p>
             <p>{ translatable(&conclusion.explanation) }</p>
             if let Some(warning) = netsplit_warning { <p>{ translatable(svg::line(&warning)) }</p> }
-            if repair.is_some() { <p class="dim">{ lang.text(Phrase::EpisodeRepair) }</p> }
+            if repair.is_some() { <p class="dim">{ lang.text(phrase::EpisodeRepair) }</p> }
             <div>
                 if let Some(label) = repair {
                     <button type="button" class="solid" onclick={with_stage_in_view(on_repair)}>{ label }</button>
                 }
                 if let Some(onclick) = on_replay {
-                    <button type="button" class="line" {onclick}>{ lang.text(Phrase::EpisodeReplay) }</button>
+                    <button type="button" class="line" {onclick}>{ lang.text(phrase::EpisodeReplay) }</button>
                 }
             </div>
         </div>

@@ -1,6 +1,5 @@
 //! The row of episodes above the phase bar.
 
-use monscope_core::text::Phrase;
 use monscope_view::episodes::row::{ChipKind, EpisodeChip, episode_chips};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -8,6 +7,7 @@ use yew::prelude::*;
 
 use crate::browser::host::set_scroll_left;
 use crate::browser::{SizeObserver, use_element};
+use crate::phrase;
 use crate::state::{EDITOR_TAB, UpdateRate, use_page, use_run_at};
 
 #[component]
@@ -35,7 +35,7 @@ pub(crate) fn EpisodeRow() -> Html {
     html! {
         // A lone "Start" would look like the button that starts the run.
         <div class="episode-row" ref={root} role="group" hidden={chips.len() < 2}
-            aria-label={lang.text(Phrase::EpisodesLabel)}>
+            aria-label={lang.text(phrase::EpisodesLabel)}>
             { for chips.iter().map(button) }
         </div>
     }

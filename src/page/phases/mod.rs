@@ -5,7 +5,7 @@ mod episode_row;
 use monscope_core::mon::Kind;
 use monscope_core::player::phases::PhaseKind;
 use monscope_core::scenario::ConceptSet;
-use monscope_core::text::{Lang, Line, Phrase};
+use monscope_core::text::{Lang, Line};
 use monscope_view::draw::glyph;
 use monscope_view::episodes::captions;
 use monscope_view::timeline::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
@@ -17,6 +17,7 @@ use super::browser::{icon, use_element};
 use super::stage::svg;
 use super::state::{RunHandle, UpdateRate, use_run_at};
 use super::widgets::translatable;
+use crate::phrase;
 pub(crate) use episode_row::EpisodeRow;
 
 #[derive(PartialEq, Properties)]
@@ -35,7 +36,7 @@ pub(crate) fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let lang = *lang;
     let line = use_run_at(UpdateRate::ClusterRedraw, run, move |run| current_caption(run, lang));
     html! {
-        <div class="phase-sentence" role="note" aria-label={lang.text(Phrase::PhasesSentence)}>
+        <div class="phase-sentence" role="note" aria-label={lang.text(phrase::PhasesSentence)}>
             { translatable(svg::line(&line)) }
         </div>
     }
@@ -56,7 +57,7 @@ pub(crate) fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
 
     let render_segment = |(index, &segment): (usize, &PhaseSegment)| phase_button(run, &bar, index, segment, *lang);
     html! {
-        <div class="phase-bar" ref={root} role="group" aria-label={lang.text(Phrase::PhasesLabel)}>
+        <div class="phase-bar" ref={root} role="group" aria-label={lang.text(phrase::PhasesLabel)}>
             { for bar.segments.iter().enumerate().map(render_segment) }
         </div>
     }

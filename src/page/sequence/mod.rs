@@ -7,7 +7,7 @@ use std::rc::Rc;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::phases::PhaseKind;
 use monscope_core::sim::EventId;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::draw::Shape;
 use monscope_view::draw::svg::{element, tenths};
 use monscope_view::panels::sequence::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds};
@@ -19,6 +19,7 @@ use super::browser::keys::plain_key;
 use super::browser::{SizeObserver, has_coarse_pointer, rendered_scale, use_element};
 use super::stage::canvas::{measure_text_scale, read_palette};
 use super::state::{RunHandle, use_run};
+use crate::phrase;
 
 /// Returns the diagram of the election in progress, or else of the latest election.
 pub(crate) fn current_sequence(run: &RunHandle) -> Sequence {
@@ -106,7 +107,7 @@ pub(crate) fn SequenceDiagram(props: &SequenceProps) -> Html {
     html! {
         <div class="sequence" ref={node}>
             if sequence.is_empty() {
-                <p class="dim">{ lang.text(Phrase::SequenceEmpty) }</p>
+                <p class="dim">{ lang.text(phrase::SequenceEmpty) }</p>
             } else {
                 <div class="sequence-header">
                     { drawing.header.clone() }
@@ -116,7 +117,7 @@ pub(crate) fn SequenceDiagram(props: &SequenceProps) -> Html {
                     { drawing.body.clone() }
                     { render_highlight(&drawing.body_view_box) }
                     <svg class="sequence-rows" viewBox={drawing.body_view_box.clone()} role="group"
-                        aria-label={lang.text(Phrase::SequenceRows)}>
+                        aria-label={lang.text(phrase::SequenceRows)}>
                         { for row_areas.iter().enumerate().map(row_rect) }</svg>
                 </div>
                 { for drawing.layout.footnotes.iter().map(|note| html! { <p class="sequence-note">{ note }</p> }) }

@@ -2,7 +2,7 @@
 
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 use monscope_view::wording::comparison::{ComparisonSummary, RunResult};
 use web_sys::Element;
 use yew::prelude::*;
@@ -12,6 +12,7 @@ use super::svg::line;
 use super::verdict;
 use crate::browser::host::shadow_root;
 use crate::browser::use_element;
+use crate::phrase;
 use crate::state::PageHandle;
 use crate::widgets::with_code;
 
@@ -46,7 +47,7 @@ pub(crate) fn difference_view(first: &PageHandle, second: &PageHandle, has_notes
     // Totals so far can contradict the point that a note is making.
     let shows_outcomes = second.run.is_recorded() || has_stopped || !is_narrated(first, has_notes);
     let [first_label, second_label] = [first, second].map(|page| page.run_label().unwrap_or_default());
-    let heading = Phrase::CompareHeading.with("one", first_label).with("other", second_label);
+    let heading = phrase::CompareHeading.with("one", first_label).with("other", second_label);
 
     html! {
         <div class={classes!("verdict", "difference", (!shows_outcomes).then_some("narrated"))} part="verdict">
@@ -96,7 +97,7 @@ fn stop_time(page: &PageHandle) -> Option<Time> {
 fn outcomes_view(first: &PageHandle, second: &PageHandle) -> Html {
     let lang = first.lang;
     let ComparisonSummary { sentence, rows } = summarize(first, second);
-    let headings = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
+    let headings = [phrase::CompareRun, phrase::CompareLeader, phrase::CompareElections, phrase::CompareBlockedTime];
     let render_row = |row: RunResult| {
         html! {
             <tr>
@@ -111,7 +112,7 @@ fn outcomes_view(first: &PageHandle, second: &PageHandle) -> Html {
     html! {
         <>
             <h1>{ sentence }</h1>
-            <table aria-label={lang.text(Phrase::CompareTable)}>
+            <table aria-label={lang.text(phrase::CompareTable)}>
                 <thead><tr>{ for headings.map(|head| html! { <th scope="col">{ lang.text(head) }</th> }) }</tr></thead>
                 <tbody>{ for rows.map(render_row) }</tbody>
             </table>
@@ -136,7 +137,7 @@ pub(crate) fn run_heading(page: &PageHandle) -> Html {
         <div {class}>
             <h2>{ page.run_label() }</h2>
             if let Some(at) = stop_time {
-                <p>{ Phrase::CompareStoppedState.with("at", at).text(page.lang) }</p>
+                <p>{ phrase::CompareStoppedState.with("at", at).text(page.lang) }</p>
             } else {
                 <p aria-hidden={is_reduced.then_some("true")}>
                     { line(&verdict.headline) }{ " " }{ line(&verdict.count) }

@@ -1,7 +1,6 @@
 //! The buttons of a network partition: Heal on the dividing line, and the caption of each side.
 
 use monscope_core::sim::Action;
-use monscope_core::text::Phrase;
 use monscope_view::stage::partition::{PartitionControls, SideControl};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -10,6 +9,7 @@ use yew::prelude::*;
 use super::ring::Ring;
 use crate::browser::host::focus;
 use crate::browser::set_position;
+use crate::phrase;
 use crate::state::{PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
@@ -52,7 +52,7 @@ pub(super) fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
     html! {
         <div class="partition" ref={container} {onpointerdown}>
             <button type="button" class="heal" onclick={on_heal}>
-                <span>{ page.lang.text(Phrase::HealPartition) }</span>
+                <span>{ page.lang.text(phrase::HealPartition) }</span>
             </button>
             <>{ for controls.sides.iter().map(side_button) }</>
         </div>

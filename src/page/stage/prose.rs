@@ -3,7 +3,6 @@
 use monscope_core::mon::MonId;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
-use monscope_core::text::Phrase;
 use monscope_core::text::glossary::Term;
 use monscope_view::stage::narration::{highlighted_monitor, icon_state};
 use monscope_view::stage::scene::Scene;
@@ -14,6 +13,7 @@ use yew::prelude::*;
 use super::svg::state_class;
 use crate::browser::host::scroll_into_view;
 use crate::browser::use_element;
+use crate::phrase;
 use crate::state::{PageHandle, RunHandle, use_page};
 use crate::widgets::translatable;
 
@@ -138,7 +138,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
         let title = page.lang.translate_built_in(entry.headline());
         html! {
             <button type="button" class="quiet" tabindex="-1" onclick={open_example}>
-                { Phrase::TermOpenStory.with("title", title).text(page.lang) }
+                { phrase::TermOpenStory.with("title", title).text(page.lang) }
             </button>
         }
     });

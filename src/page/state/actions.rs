@@ -4,7 +4,7 @@ use monscope_core::mon::{MonId, State, Time};
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Action, How};
-use monscope_core::text::{Line, LocalizedText, Phrase};
+use monscope_core::text::{Line, LocalizedText};
 use monscope_view::learn::practice::Practice;
 use monscope_view::stage::menu;
 use monscope_view::wording::caption::title;
@@ -12,6 +12,7 @@ use monscope_view::wording::caption::title;
 use super::PageHandle;
 use super::ui_state::{Change, FirstScreen, Menu, Tool, View};
 use crate::browser::prefers_reduced_motion;
+use crate::phrase;
 
 impl PageHandle {
     /// Adds a breakpoint, or shows why it is refused. Returns whether it was added.
@@ -32,7 +33,7 @@ impl PageHandle {
         }
 
         if let Err(reason) = self.try_apply(action) {
-            self.notify(true, Phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang));
+            self.notify(true, phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang));
         }
     }
 
@@ -235,7 +236,7 @@ impl PageHandle {
     pub(crate) fn previous_run_label(&self) -> Option<String> {
         self.run.with_previous(|scenario| {
             let title = title(scenario, self.lang);
-            Phrase::BackTo.with("title", title).text(self.lang)
+            phrase::BackTo.with("title", title).text(self.lang)
         })
     }
 

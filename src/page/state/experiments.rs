@@ -2,6 +2,8 @@
 
 use monscope_core::text::Phrase;
 
+use crate::phrase;
+
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Experiment {
     #[default]
@@ -16,20 +18,20 @@ impl Experiment {
 
     pub(crate) const fn title(self) -> Phrase {
         match self {
-            Self::WhatIf => Phrase::WhatIfTitle,
-            Self::Compare => Phrase::ExperimentCompare,
-            Self::Sweep => Phrase::SweepTitle,
-            Self::Find => Phrase::ExperimentFind,
+            Self::WhatIf => phrase::WhatIfTitle,
+            Self::Compare => phrase::ExperimentCompare,
+            Self::Sweep => phrase::SweepTitle,
+            Self::Find => phrase::ExperimentFind,
         }
     }
 
     /// Returns a one-sentence description of the experiment.
     pub(crate) const fn purpose(self) -> Phrase {
         match self {
-            Self::WhatIf => Phrase::WhatIfHead,
-            Self::Compare => Phrase::ExperimentComparePurpose,
-            Self::Sweep => Phrase::SweepPurpose,
-            Self::Find => Phrase::FindPurpose,
+            Self::WhatIf => phrase::WhatIfHead,
+            Self::Compare => phrase::ExperimentComparePurpose,
+            Self::Sweep => phrase::SweepPurpose,
+            Self::Find => phrase::FindPurpose,
         }
     }
 }

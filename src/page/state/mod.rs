@@ -12,9 +12,11 @@ mod ui_state;
 use std::ops::Deref;
 
 use monscope_core::mon::MonId;
-use monscope_core::text::{Line, Phrase};
+use monscope_core::text::Line;
 use monscope_view::wording::comparison;
 use yew::prelude::*;
+
+use crate::phrase;
 
 pub(crate) use editor::{EDITOR_TAB, EditorHandle};
 pub(crate) use experiments::Experiment;
@@ -108,7 +110,7 @@ impl PageHandle {
     /// Returns a monitor's name with the `mon.` prefix.
     pub(crate) fn full_name(&self, mon: MonId) -> String {
         let name = self.name(mon);
-        Phrase::Mon.with("mon", &name).text(self.lang)
+        phrase::Mon.with("mon", &name).text(self.lang)
     }
 
     /// The full names of all monitors, in the order of their ids.

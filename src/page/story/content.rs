@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::{StoryPosition, command_callback, final_score, is_built_in_lesson, is_welcome_step};
 use crate::browser::host::scroll_into_view;
 use crate::phases::{PhaseSentence, current_caption};
+use crate::phrase;
 use crate::stage::prose;
 use crate::state::PageHandle;
 use crate::widgets::{code_spans, translatable, with_code};
@@ -40,13 +41,13 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
 fn render_departure(page: &PageHandle) -> Html {
     let is_on_hold = page.run.with_player(|player| player.takeover_time().is_some());
     let hides_second_run = page.run.with_player(|player| player.is_comparison_on_hold());
-    let explanation = if is_on_hold { Phrase::StoryLeft } else { Phrase::StoryChanged };
+    let explanation = if is_on_hold { phrase::StoryLeft } else { phrase::StoryChanged };
 
     html! {
         <p>
             { translatable(page.lang.text(explanation)) }
             if hides_second_run {
-                { " " }{ translatable(page.lang.text(Phrase::StoryComparisonOnHold)) }
+                { " " }{ translatable(page.lang.text(phrase::StoryComparisonOnHold)) }
             }
         </p>
     }
@@ -100,7 +101,7 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
     html! {
         <>
             if is_takeaway {
-                <p class="story-label">{ page.lang.text(Phrase::LessonTakeaway) }</p>
+                <p class="story-label">{ page.lang.text(phrase::LessonTakeaway) }</p>
             }
             { verdicts }
             <p class={classes!("note", is_past.then_some("past"))}>{ prose::view(page, &text) }</p>
@@ -110,7 +111,7 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
             if !answered_questions.is_empty() {
                 <div class="follow-up">
                     <button type="button" class="text-button" onclick={command_callback(page, Command::Replay)}>
-                        { page.lang.text(Phrase::LessonReplay) }
+                        { page.lang.text(phrase::LessonReplay) }
                     </button>
                     { other_explanations }
                 </div>
@@ -130,7 +131,7 @@ fn render_invitation(page: &PageHandle) -> Html {
             text.into()
         }
     };
-    let parts: Html = code_spans(page.lang.text(Phrase::StoryInvitation)).map(render_part).collect();
+    let parts: Html = code_spans(page.lang.text(phrase::StoryInvitation)).map(render_part).collect();
     html! { <p class="invitation">{ translatable(parts) }</p> }
 }
 
@@ -210,7 +211,7 @@ fn render_question(page: &PageHandle, question_index: usize, choices: Choices) -
             }
             { question_heading(page, question_index) }
             if has_hint {
-                <p class="story-hint">{ translatable(page.lang.text(Phrase::QuestionPickMonitor)) }</p>
+                <p class="story-hint">{ translatable(page.lang.text(phrase::QuestionPickMonitor)) }</p>
             }
             <ul class={classes!("answers", are_answers_short.then_some("short"))}>
                 { for labels.iter().enumerate().map(render_answer) }
@@ -252,8 +253,8 @@ fn render_answered_question(page: &PageHandle, position: &StoryPosition, questio
     let status = page.run.story().with_lesson(|lesson, player| {
         let labels = answer_labels(player.scenario(), question_index, page.lang);
         match lesson.chosen(question_index) {
-            Some(answer_index) => Phrase::QuestionAnswered.with("answer", &labels[answer_index].text),
-            None => Phrase::QuestionWatch.into(),
+            Some(answer_index) => phrase::QuestionAnswered.with("answer", &labels[answer_index].text),
+            None => phrase::QuestionWatch.into(),
         }
     });
     html! { <><p>{ translatable(with_code(&status.text(page.lang))) }</p>{ render_transition(page) }</> }
@@ -282,7 +283,7 @@ fn render_verdict(page: &PageHandle, question_index: usize) -> (Html, Html) {
     });
     let other_explanations = html! {
         if !others.is_empty() {
-            <key={question_index}>{ folded(page, Phrase::VerdictOthers, paragraphs(page, &others)) }</>
+            <key={question_index}>{ folded(page, phrase::VerdictOthers, paragraphs(page, &others)) }</>
         }
     };
     (verdict_box(page, &verdict), other_explanations)
@@ -335,7 +336,7 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
             }
             if !tasks.is_empty() {
                 <div class="tasks">
-                    <h2 class="story-label">{ page.lang.text(Phrase::TaskList) }</h2>
+                    <h2 class="story-label">{ page.lang.text(phrase::TaskList) }</h2>
                     <ul>{ for tasks.into_iter().map(|(index, text)| task_button(page, index, text)) }</ul>
                 </div>
             }
@@ -348,7 +349,7 @@ fn task_button(page: &PageHandle, question_index: usize, text: String) -> Html {
     html! {
         <li>
             <button type="button" class="line" onclick={command_callback(page, Command::StartTask(question_index))}>
-                { translatable(text) }{ " " }<b>{ page.lang.text(Phrase::TaskStart) }</b>
+                { translatable(text) }{ " " }<b>{ page.lang.text(phrase::TaskStart) }</b>
             </button>
         </li>
     }
@@ -358,7 +359,7 @@ fn related_story_button(page: &PageHandle, entry: &'static Entry) -> Html {
     let onclick = page.callback(move |page, _| page.open_built_in(entry));
     html! {
         <button type="button" class="text-button related" {onclick}>
-            { Phrase::StoryAlso.with("title", page.lang.translate_built_in(entry.headline())).text(page.lang) }
+            { phrase::StoryAlso.with("title", page.lang.translate_built_in(entry.headline())).text(page.lang) }
         </button>
     }
 }
@@ -383,7 +384,7 @@ fn render_task(page: &PageHandle, question_index: usize, status: &TaskStatus) ->
             { question_heading(page, question_index) }
             { status }
             if let Some(hint) = hint {
-                { folded(page, Phrase::TaskHint, paragraphs(page, &[hint])) }
+                { folded(page, phrase::TaskHint, paragraphs(page, &[hint])) }
             }
         </>
     }
@@ -395,11 +396,11 @@ fn render_open_task(page: &PageHandle) -> Html {
         <>
             if has_acted {
                 <button type="button" class="line skip" onclick={command_callback(page, Command::Next)}>
-                    { page.lang.text(Phrase::StorySkip) }
+                    { page.lang.text(phrase::StorySkip) }
                 </button>
                 { latest_statement(page) }
             } else {
-                <p>{ translatable(page.lang.text(Phrase::TaskHelp)) }</p>
+                <p>{ translatable(page.lang.text(phrase::TaskHelp)) }</p>
             }
         </>
     }
@@ -409,7 +410,7 @@ fn render_solved_task(page: &PageHandle) -> Html {
     let lang = page.lang;
     let scene = page.run.scene();
     let summary = page.run.story().with_lesson(|lesson, _| task_summary(lesson, &scene, lang));
-    let feedback = html! { <><b>{ lang.text(Phrase::TaskSolved) }</b>{ " " }{ summary }</> };
+    let feedback = html! { <><b>{ lang.text(phrase::TaskSolved) }</b>{ " " }{ summary }</> };
 
     html! {
         <>

@@ -3,7 +3,7 @@
 use monscope_core::input::read;
 use monscope_core::lesson::{LessonPath, lesson_names};
 use monscope_core::scenario::Scenario;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::page_url::PageUrl;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Url, window};
@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use super::StoryPosition;
 use crate::browser::{FetchError, fetch_latest, fetch_text, scripts, site};
+use crate::phrase;
 use crate::state::{Change, PageHandle};
 use crate::widgets::use_loaded;
 
@@ -141,7 +142,7 @@ pub(crate) async fn open_lesson(page: PageHandle, path: LessonPath) {
 
     match result {
         Ok(scenario) => start_or_resume(&page, scenario, &path.url()),
-        Err(error) => page.notify(true, Phrase::CourseFailed.with("error", error).line(page.lang)),
+        Err(error) => page.notify(true, phrase::CourseFailed.with("error", error).line(page.lang)),
     }
 }
 

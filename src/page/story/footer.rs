@@ -5,9 +5,10 @@ use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::{LocalizedText, Phrase};
 use yew::prelude::*;
 
-use super::course::{self, CoursePosition};
+use super::course::CoursePosition;
 use super::recorder::ProgressRecorder;
-use super::{StoryPosition, command_callback, content, hides_controls, is_welcome_step, list, on_show_list};
+use super::{StoryPosition, command_callback, content, course, hides_controls, is_welcome_step, list, on_show_list};
+use crate::phrase;
 use crate::state::{Change, PageHandle, SANDBOX_START, sandbox_scenario};
 use crate::widgets::step_buttons;
 
@@ -22,7 +23,7 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Optio
         return step_buttons(lang, on_back, main, extra);
     }
 
-    let label = if position.phase == Phase::OffScript { Phrase::StoryReturn } else { Phrase::TaskLeave };
+    let label = if position.phase == Phase::OffScript { phrase::StoryReturn } else { phrase::TaskLeave };
     let style = if position.is_task_solved() { "solid" } else { "line" };
     html! {
         <div class="story-foot">
@@ -44,11 +45,11 @@ fn primary_action(
     }
 
     let phrase = match position.phase {
-        Phase::Question(_) if page.is_presenting => Phrase::QuestionReveal,
+        Phase::Question(_) if page.is_presenting => phrase::QuestionReveal,
         // Show no button at a question, so that a late click meant for "Skip ahead" cannot reveal the answer.
         Phase::Question(_) => return None,
-        _ if position.is_advancing => Phrase::StorySkip,
-        _ => Phrase::StoryContinue,
+        _ if position.is_advancing => phrase::StorySkip,
+        _ => phrase::StoryContinue,
     };
     Some((phrase.into(), command_callback(page, Command::Next)))
 }
@@ -56,26 +57,26 @@ fn primary_action(
 /// Returns the label and handler of the primary button on the last step.
 fn final_step_action(page: &PageHandle, placement: Option<&CoursePosition>) -> (LocalizedText, Callback<MouseEvent>) {
     if let Some(title) = placement.and_then(|placement| placement.next_title.as_ref()) {
-        return (Phrase::LessonNext.with("title", title), page.callback(|page, _| course::open_next(page)));
+        return (phrase::LessonNext.with("title", title), page.callback(|page, _| course::open_next(page)));
     }
 
     // Since no lesson follows, a lesson that has a place in a course is its last.
     let is_last_lesson = placement.is_some();
     let is_last_story = page.run.with_player(|player| player.built_in()) == GALLERY.last();
     if can_navigate(page) && (is_last_lesson || is_last_story) {
-        let label = Phrase::LessonNext.with("title", page.lang.text(Phrase::NavSandbox));
+        let label = phrase::LessonNext.with("title", page.lang.text(phrase::NavSandbox));
         return (label, page.callback(|page, _| page.open(sandbox_scenario(), SANDBOX_START)));
     }
 
     if let Some(entry) = content::related_stories(page).first().copied() {
-        let label = Phrase::StoryNextTitle.with("title", page.lang.translate_built_in(entry.headline()));
+        let label = phrase::StoryNextTitle.with("title", page.lang.translate_built_in(entry.headline()));
         return (label, page.callback(move |page, _| page.open_built_in(entry)));
     }
 
     if can_navigate(page) {
-        (Phrase::LearnAll.into(), on_show_list(page))
+        (phrase::LearnAll.into(), on_show_list(page))
     } else {
-        (Phrase::StoryRestart.into(), command_callback(page, Command::GoTo(0)))
+        (phrase::StoryRestart.into(), command_callback(page, Command::GoTo(0)))
     }
 }
 
@@ -87,7 +88,7 @@ fn can_navigate(page: &PageHandle) -> bool {
 /// Renders the control that follows the primary button, if there is one.
 fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
     if let Phase::Task(question_index, _) = position.phase {
-        return text_button(page, Phrase::TaskRetry, command_callback(page, Command::StartTask(question_index)));
+        return text_button(page, phrase::TaskRetry, command_callback(page, Command::StartTask(question_index)));
     }
     if page.is_presenting || position.phase == Phase::OffScript {
         return Html::default();
@@ -116,7 +117,7 @@ fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
         return auto_advance_checkbox(page);
     }
     if is_note && position.is_at_end() && can_navigate(page) && !content::related_stories(page).is_empty() {
-        return text_button(page, Phrase::LearnAll, on_show_list(page));
+        return text_button(page, phrase::LearnAll, on_show_list(page));
     }
     Html::default()
 }
@@ -125,8 +126,8 @@ fn skip_question_control(page: &PageHandle, question_index: usize) -> Html {
     html! {
         // The key keeps yew from reusing a focused button for a different command.
         <key={question_index}>
-            if question_index == 0 { <span class="story-hint">{ page.lang.text(Phrase::QuestionNoPenalty) }</span> }
-            { text_button(page, Phrase::QuestionSkip, command_callback(page, Command::Next)) }
+            if question_index == 0 { <span class="story-hint">{ page.lang.text(phrase::QuestionNoPenalty) }</span> }
+            { text_button(page, phrase::QuestionSkip, command_callback(page, Command::Next)) }
         </>
     }
 }
@@ -134,7 +135,7 @@ fn skip_question_control(page: &PageHandle, question_index: usize) -> Html {
 /// Renders the button that shows or hides the controls that a lesson leaves out.
 fn explore_button(page: &PageHandle) -> Html {
     let is_hidden = hides_controls(page);
-    let label = if is_hidden { Phrase::LessonExplore } else { Phrase::LessonHideTools };
+    let label = if is_hidden { phrase::LessonExplore } else { phrase::LessonHideTools };
     text_button(page, label, page.on_click(Change::Explore(is_hidden)))
 }
 
@@ -143,7 +144,7 @@ fn auto_advance_checkbox(page: &PageHandle) -> Html {
         <label class="check">
             <input type="checkbox" checked={page.auto_advance}
                 onclick={page.on_click(Change::AutoAdvance(!page.auto_advance))} />
-            { page.lang.text(Phrase::StoryByItself) }
+            { page.lang.text(phrase::StoryByItself) }
         </label>
     }
 }

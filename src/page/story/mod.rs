@@ -19,9 +19,9 @@ use monscope_view::wording::caption::title;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::panels;
 use crate::state::{Change, FirstScreen, PageHandle, Tool, View, use_page, use_run};
 use crate::widgets::Slider;
+use crate::{panels, phrase};
 use course::{CoursePosition, use_placement};
 pub(crate) use course::{
     current_lesson, fetch_listed_paths, fetch_topics, is_built_in_lesson, open_lesson, translated_src,
@@ -118,7 +118,7 @@ pub(crate) fn Story() -> Html {
     );
 
     html! {
-        <section {class} part="story" aria-label={page.lang.text(Phrase::StoryTitle)} ref={section_ref}>
+        <section {class} part="story" aria-label={page.lang.text(phrase::StoryTitle)} ref={section_ref}>
             { render_header(page, &position, placement.as_ref()) }
             <div class="story-text" aria-live="polite" ref={text_ref}>
                 // Without the key, a screen reader would get only the words that differ from the previous step.
@@ -142,18 +142,18 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
                 <b>{ story_title }</b>
                 if let Some(placement) = placement {
                     { " " }
-                    <span>{ format_counter(Phrase::LessonPlace, placement.index, placement.lesson_count, lang) }</span>
+                    <span>{ format_counter(phrase::LessonPlace, placement.index, placement.lesson_count, lang) }</span>
                 }
             </div>
             <div class="story-links">
                 if can_edit {
-                    <button type="button" class="text-button" title={lang.text(Phrase::EditorOpen)}
+                    <button type="button" class="text-button" title={lang.text(phrase::EditorOpen)}
                         onclick={page.callback(|page, _| page.edit_story())}>
-                        { lang.text(if is_draft { Phrase::EditorReturn } else { Phrase::EditorEdit }) }</button>
+                        { lang.text(if is_draft { phrase::EditorReturn } else { phrase::EditorEdit }) }</button>
                 }
                 if has_course && !is_draft {
                     <button type="button" class="text-button" onclick={on_show_list(page)}>
-                        { lang.text(Phrase::LessonAll) }</button>
+                        { lang.text(phrase::LessonAll) }</button>
                 }
             </div>
             if position.follows_script() {
@@ -168,7 +168,7 @@ fn render_steps_bar(page: &PageHandle, position: &StoryPosition) -> Html {
     let lang = page.lang;
     let current_step = position.step_index.unwrap_or(0);
     // Use the longer label in presenter mode, which hides the step dots that explain the bare numbers.
-    let step_phrase = if page.is_presenting { Phrase::StoryStep } else { Phrase::StoryPlace };
+    let step_phrase = if page.is_presenting { phrase::StoryStep } else { phrase::StoryPlace };
     let render_step_dot = |step: usize| {
         let class = classes!((step < current_step).then_some("been"), (step == current_step).then_some("current"));
         html! { <li {class}></li> }
@@ -182,8 +182,8 @@ fn render_steps_bar(page: &PageHandle, position: &StoryPosition) -> Html {
             <div class="dots">
                 <ol aria-hidden="true">{ for (0..position.step_count).map(render_step_dot) }</ol>
                 <Slider min={1} max={position.step_count} value={current_step + 1} {on_change}
-                    label={lang.text(Phrase::StorySteps)}
-                    value_text={format_counter(Phrase::StoryStep, current_step, position.step_count, lang)} />
+                    label={lang.text(phrase::StorySteps)}
+                    value_text={format_counter(phrase::StoryStep, current_step, position.step_count, lang)} />
             </div>
             <span>{ format_counter(step_phrase, current_step, position.step_count, lang) }</span>
         </div>

@@ -5,7 +5,6 @@ use monscope_core::lesson::{Command, Verdict};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::sim::Event;
-use monscope_core::text::Phrase;
 use monscope_view::learn::practice::{Practice, PracticeCommand, PracticeQuestion};
 use monscope_view::source::Direction;
 use web_sys::Element;
@@ -15,6 +14,7 @@ use super::{click_guard, content, effects};
 use crate::browser::host::scroll_into_view;
 use crate::browser::{site, use_element};
 use crate::code::{DecisionView, Listing, variable_table};
+use crate::phrase;
 use crate::stage::svg;
 use crate::state::{Change, Dialog, Effort, PageHandle, use_page, use_run};
 use crate::widgets::{is_repeated_click, step_buttons, translatable, with_code};
@@ -56,7 +56,7 @@ fn render_section(
     let lang = page.lang;
     let question = practice.question(player, lang);
     let verdict = practice.verdict(player, page.is_presenting, lang);
-    let title = if practice.exercise_seed.is_some() { Phrase::PracticeExercise } else { Phrase::PracticeTitle };
+    let title = if practice.exercise_seed.is_some() { phrase::PracticeExercise } else { phrase::PracticeTitle };
     let progress = practice.progress().text(lang);
     let body = match (&question, &verdict, practice.decision()) {
         (Some(_), Some(verdict), Some(decision)) => render_feedback(page, verdict, &decision),
@@ -72,20 +72,20 @@ fn render_section(
     };
 
     html! {
-        <section class="story stepped lesson practice" part="story" aria-label={lang.text(Phrase::PracticeTitle)}
+        <section class="story stepped lesson practice" part="story" aria-label={lang.text(phrase::PracticeTitle)}
             ref={section_ref}>
             <div class="story-head">
                 <div class="story-title"><b>{ lang.text(title) }</b></div>
                 <div class="story-links">
                     <button type="button" class="text-button" onclick={on_stop}>
-                        { lang.text(if question.is_some() { Phrase::PracticeStop } else { Phrase::PracticeClose }) }
+                        { lang.text(if question.is_some() { phrase::PracticeStop } else { phrase::PracticeClose }) }
                     </button>
                 </div>
                 if question.is_some() { <p class="steps-bar">{ &progress }</p> }
             </div>
             <div class="story-text" aria-live="polite" ref={text_ref}>
                 if practice.has_rewound && !practice.has_answers() {
-                    <p class="dim">{ lang.text(Phrase::PracticeRewound) }</p>
+                    <p class="dim">{ lang.text(phrase::PracticeRewound) }</p>
                 }
                 <key={step}>{ body }</>
             </div>
@@ -101,7 +101,7 @@ fn render_feedback(page: &PageHandle, verdict: &Verdict, decision: &Event) -> Ht
             <DecisionView run={page.run.clone()} {mon} event={decision.id} lang={page.lang} />
         }
     };
-    let folded_code = content::folded(page, Phrase::PracticeCode, code);
+    let folded_code = content::folded(page, phrase::PracticeCode, code);
     html! { <>{ content::verdict_box(page, verdict) }{ folded_code }</> }
 }
 
@@ -110,14 +110,14 @@ fn render_footer(page: &PageHandle, practice: &Practice, is_answered: bool) -> H
     let button = |label, command| Some((label, command_callback(page, command)));
     let shows_results = practice.decision().is_none();
     let (main, secondary) = if shows_results {
-        let share_button = site::app_url().map(|_| (Phrase::PracticeShare, page.on_single_click(open_share_dialog)));
-        (Some((Phrase::TaskRetry, page.on_single_click(retry))), share_button)
+        let share_button = site::app_url().map(|_| (phrase::PracticeShare, page.on_single_click(open_share_dialog)));
+        (Some((phrase::TaskRetry, page.on_single_click(retry))), share_button)
     } else if is_answered {
-        (button(Phrase::StoryContinue, PracticeCommand::Continue), None)
+        (button(phrase::StoryContinue, PracticeCommand::Continue), None)
     } else if page.is_presenting {
-        (button(Phrase::QuestionReveal, PracticeCommand::Reveal), None)
+        (button(phrase::QuestionReveal, PracticeCommand::Reveal), None)
     } else {
-        (None, button(Phrase::QuestionSkip, PracticeCommand::Reveal))
+        (None, button(phrase::QuestionSkip, PracticeCommand::Reveal))
     };
 
     let extra = html! {
@@ -138,7 +138,7 @@ fn open_share_dialog(page: &PageHandle) {
 
 fn render_question(page: &PageHandle, question: &PracticeQuestion) -> Html {
     let lang = page.lang;
-    let hint_remark = if question.prompt.message.is_some() { Phrase::PracticeDispatch } else { Phrase::PracticeStart };
+    let hint_remark = if question.prompt.message.is_some() { phrase::PracticeDispatch } else { phrase::PracticeStart };
     let render_choice = |(index, text): (u8, &String)| {
         let onclick = command_callback(page, PracticeCommand::Answer(index));
         html! { <li>{ content::answer_button(text, None, Some(onclick)) }</li> }
@@ -162,7 +162,7 @@ fn render_question(page: &PageHandle, question: &PracticeQuestion) -> Html {
                 { translatable(svg::headline(&question.prompt)) }
             </h1>
             <ul class="answers">{ for (0..).zip(&question.choices).map(render_choice) }</ul>
-            { content::folded(page, Phrase::PracticeHint, hint) }
+            { content::folded(page, phrase::PracticeHint, hint) }
         </>
     }
 }
@@ -182,9 +182,9 @@ fn render_results(page: &PageHandle, score: &str, missed_rules: &[[String; 3]]) 
         <>
             <h1 class="question" tabindex="-1">{ translatable(score) }</h1>
             if missed_rules.is_empty() {
-                <p>{ translatable(page.lang.text(Phrase::PracticeNoneMissed)) }</p>
+                <p>{ translatable(page.lang.text(phrase::PracticeNoneMissed)) }</p>
             } else {
-                <h2 class="story-label">{ page.lang.text(Phrase::PracticeMissed) }</h2>
+                <h2 class="story-label">{ page.lang.text(phrase::PracticeMissed) }</h2>
                 <ul class="missed">{ for missed_rules.iter().map(render_rule) }</ul>
             }
         </>

@@ -1,12 +1,12 @@
 //! The marker for the first difference between two compared runs.
 
 use monscope_core::mon::Time;
-use monscope_core::text::Phrase;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::browser::use_element;
+use crate::phrase;
 use crate::state::{use_page, use_run};
 
 /// A line across the lanes at the runs' first difference. The first run's timeline adds a button that seeks there.
@@ -33,7 +33,7 @@ pub(super) fn DifferenceMarker() -> Html {
         page.run.set_playing(false);
         page.run.go_to(at);
     });
-    let label = Phrase::CompareMarker.with("at", page.lang.span_left(at.since(Time::ZERO)));
+    let label = phrase::CompareMarker.with("at", page.lang.span_left(at.since(Time::ZERO)));
 
     html! {
         <div class="first-difference" ref={node}>

@@ -12,13 +12,13 @@ mod viewport;
 use std::rc::Rc;
 
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::text::Phrase;
 use monscope_view::panels::log::short_name;
 use monscope_view::stage::narration::lane_count;
 use monscope_view::stage::scene::MonScene;
 use yew::prelude::*;
 
 use super::state::{Axis, PageHandle, RunHandle, View, use_page, use_run};
+use crate::phrase;
 use difference::DifferenceMarker;
 use pointer::{Observers, TimelineController};
 
@@ -44,8 +44,8 @@ pub(crate) fn Timeline(props: &TimelineProps) -> Html {
 
     let run_label = page.run_label();
     let label = match &run_label {
-        Some(run) => Phrase::CompareTimeline.with("timeline", Phrase::StripLabel).with("run", run),
-        None => Phrase::StripLabel.into(),
+        Some(run) => phrase::CompareTimeline.with("timeline", phrase::StripLabel).with("run", run),
+        None => phrase::StripLabel.into(),
     };
     let class =
         classes!("strip", page.run.is_second().then_some("second"), (!page.run.is_recorded()).then_some("simulated"));

@@ -2,7 +2,6 @@
 
 use monscope_core::mon::Time;
 use monscope_core::scenario::{Origin, Scenario, parse};
-use monscope_core::text::Phrase;
 use monscope_diagnosis::troubleshoot::{Simulation, cluster_key};
 use web_sys::Element;
 use yew::prelude::*;
@@ -10,6 +9,7 @@ use yew::prelude::*;
 use super::lifecycle::{diagnose_run, is_run_imported};
 use crate::browser::host::focus;
 use crate::browser::use_element;
+use crate::phrase;
 use crate::state::case::CaseChange;
 use crate::state::{Change, PageHandle, View, use_page};
 
@@ -55,8 +55,8 @@ pub(crate) fn SimulationBanner() -> Html {
     });
 
     let title = match label {
-        Some(label) => Phrase::CaseSimulationOf.with("label", label).text(lang),
-        None => lang.owned(Phrase::CaseSimulation),
+        Some(label) => phrase::CaseSimulationOf.with("label", label).text(lang),
+        None => lang.owned(phrase::CaseSimulation),
     };
     let report = if run_belongs_to_case(page) { page.case.report() } else { None };
 
@@ -69,15 +69,15 @@ pub(crate) fn SimulationBanner() -> Html {
     });
 
     html! {
-        <section class="story simulation" part="diagnosis" aria-label={lang.text(Phrase::DiagnosisTitle)}>
+        <section class="story simulation" part="diagnosis" aria-label={lang.text(phrase::DiagnosisTitle)}>
             <p class="simulation-title">{ title }</p>
-            <p class="dim">{ lang.text(Phrase::CaseSimulationNote) }</p>
+            <p class="dim">{ lang.text(phrase::CaseSimulationNote) }</p>
             if let Some(report) = report {
                 <div class="simulation-verdict">
-                    <span>{ lang.text(Phrase::CaseObserved) }</span><h2>{ &report.verdict }</h2>
+                    <span>{ lang.text(phrase::CaseObserved) }</span><h2>{ &report.verdict }</h2>
                 </div>
             }
-            <button type="button" class="line" ref={button} onclick={on_back}>{ lang.text(Phrase::CaseBack) }</button>
+            <button type="button" class="line" ref={button} onclick={on_back}>{ lang.text(phrase::CaseBack) }</button>
         </section>
     }
 }

@@ -1,11 +1,11 @@
 //! The form for submitting evidence, and the list of a case's files.
 
-use monscope_core::text::Phrase;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::intake::{collect_files, open_files, open_text};
 use crate::browser::{site, use_element};
+use crate::phrase;
 use crate::state::case::{CaseChange, OpenCase, Submission, SubmissionCause};
 use crate::state::{Change, PageHandle, use_page};
 
@@ -50,15 +50,15 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
 
     html! {
         <form class="case-form" {onsubmit}>
-            <textarea ref={field} rows={props.rows.to_string()} aria-label={lang.text(Phrase::PasteLabel)}
-                placeholder={lang.text(Phrase::CasePlaceholder)} spellcheck="false" autocapitalize="off" />
+            <textarea ref={field} rows={props.rows.to_string()} aria-label={lang.text(phrase::PasteLabel)}
+                placeholder={lang.text(phrase::CasePlaceholder)} spellcheck="false" autocapitalize="off" />
             <div class="case-row">
-                <button type="submit" class="solid">{ lang.text(Phrase::CaseDiagnose) }</button>
+                <button type="submit" class="solid">{ lang.text(phrase::CaseDiagnose) }</button>
                 <label class="button line">
-                    { lang.text(Phrase::PasteFile) }
+                    { lang.text(phrase::PasteFile) }
                     <input type="file" multiple=true {onchange} />
                 </label>
-                <p class="dim">{ lang.text(Phrase::CasePrivacy) }</p>
+                <p class="dim">{ lang.text(phrase::CasePrivacy) }</p>
             </div>
         </form>
     }
@@ -71,9 +71,9 @@ pub(super) fn render_section(page: &PageHandle, open_case: &OpenCase) -> Html {
     // Hide the files of an anonymized report, because their names can identify a cluster.
     let shows_files = evidence.is_from_user() && !page.case.is_anonymous;
     let (title, hint) = if evidence.is_from_user() {
-        (Phrase::CaseEvidence, Phrase::CaseEvidenceHint)
+        (phrase::CaseEvidence, phrase::CaseEvidenceHint)
     } else {
-        (Phrase::CaseOwnEvidence, Phrase::CaseOwnEvidenceHint)
+        (phrase::CaseOwnEvidence, phrase::CaseOwnEvidenceHint)
     };
 
     html! {
@@ -84,9 +84,9 @@ pub(super) fn render_section(page: &PageHandle, open_case: &OpenCase) -> Html {
             }
             <p class="dim">{ page.lang.text(hint) }</p>
             if open_case.is_unsaved && !site::is_on_disk() {
-                <p class="dim">{ page.lang.text(Phrase::CaseUnsaved) }</p>
+                <p class="dim">{ page.lang.text(phrase::CaseUnsaved) }</p>
             } else if open_case.is_unsaved && page.case.example().is_none() && !evidence.is_automatic() {
-                <p class="dim">{ page.lang.text(Phrase::CaseUnsavedOnDisk) }</p>
+                <p class="dim">{ page.lang.text(phrase::CaseUnsavedOnDisk) }</p>
             }
             <EvidenceForm rows={3} />
         </div>
@@ -106,12 +106,12 @@ fn file_row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Htm
         page.dispatch(Change::Case(change));
     });
 
-    let label = Phrase::CaseRemoveFile.with("file", file.name()).text(page.lang);
+    let label = phrase::CaseRemoveFile.with("file", file.name()).text(page.lang);
     html! {
         <li class="case-row">
             <span>{ file.name() }</span>
             <button type="button" class="link" aria-label={label} {onclick}>
-                { page.lang.text(Phrase::CaseRemove) }
+                { page.lang.text(phrase::CaseRemove) }
             </button>
         </li>
     }
@@ -128,9 +128,9 @@ pub(super) fn submission_note(page: &PageHandle, open_case: &OpenCase) -> Html {
     };
     let can_merge = !previous_files.is_empty();
     let phrase = match evidence.cause {
-        SubmissionCause::Example(_) => Phrase::CaseIsExample,
-        SubmissionCause::FilesAdded(_) => Phrase::CaseAdded,
-        _ if can_merge => Phrase::CaseStarted,
+        SubmissionCause::Example(_) => phrase::CaseIsExample,
+        SubmissionCause::FilesAdded(_) => phrase::CaseAdded,
+        _ if can_merge => phrase::CaseStarted,
         _ => return Html::default(),
     };
 
@@ -144,7 +144,7 @@ pub(super) fn submission_note(page: &PageHandle, open_case: &OpenCase) -> Html {
         <>
             <b>{ lang.text(phrase) }</b>{ " " }
             if can_merge {
-                <button type="button" class="link" onclick={on_merge}>{ lang.text(Phrase::CaseMerge) }</button>{ " " }
+                <button type="button" class="link" onclick={on_merge}>{ lang.text(phrase::CaseMerge) }</button>{ " " }
             }
         </>
     }

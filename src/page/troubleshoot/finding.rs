@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::parts::render_steps;
 use crate::browser::site;
+use crate::phrase;
 use crate::stage::svg::provenance_mark;
 use crate::state::PageHandle;
 use crate::widgets::{with_code, with_stage_in_view};
@@ -29,7 +30,7 @@ pub(super) fn render_summary(entries: &[Entry], lang: Lang) -> Html {
     let render_line =
         |entry: &Entry| html! { <li><b>{ severity_label(entry, lang) }</b>{ with_code(&entry.title) }</li> };
     html! {
-        <ul class="finding-summary" aria-label={lang.text(Phrase::CaseFindings)}>
+        <ul class="finding-summary" aria-label={lang.text(phrase::CaseFindings)}>
             { for entries.iter().map(render_line) }
         </ul>
     }
@@ -63,7 +64,7 @@ fn render_entry(page: &PageHandle, entry: &Entry) -> Html {
                 if let Some(when) = &entry.when { { " · " }{ when } }
             </p>
             if let Some(likely) = &entry.likely {
-                <p>{ with_code(&Phrase::CaseLikely.with("likely", likely).text(lang)) }</p>
+                <p>{ with_code(&phrase::CaseLikely.with("likely", likely).text(lang)) }</p>
             }
             { render_quotes(entry, lang) }
             { render_steps(&entry.next) }
@@ -78,7 +79,7 @@ fn show_button(page: &PageHandle, at: Time) -> Html {
         page.run.set_playing(false);
         page.run.go_to(at);
     }));
-    html! { <button type="button" class="link" {onclick}>{ page.lang.text(Phrase::DiagnosisShow) }</button> }
+    html! { <button type="button" class="link" {onclick}>{ page.lang.text(phrase::DiagnosisShow) }</button> }
 }
 
 /// Renders links to the related story and lesson, which open in a new tab so that the report stays open. Returns `None`
@@ -94,10 +95,10 @@ fn learn_more_links(links: &LearnMore, lang: Lang) -> Option<Html> {
 
     Some(html! {
         <p class={site::is_on_disk().then_some("local-links")}>
-            { render_link(PageUrl::for_story(story.slug), Phrase::CaseWatchStory) }
+            { render_link(PageUrl::for_story(story.slug), phrase::CaseWatchStory) }
             if !site::lacks_lesson(&lesson_url) {
                 { " · " }
-                { render_link(PageUrl { src: Some(lesson_url), ..PageUrl::default() }, Phrase::CaseTakeLesson) }
+                { render_link(PageUrl { src: Some(lesson_url), ..PageUrl::default() }, phrase::CaseTakeLesson) }
             }
         </p>
     })

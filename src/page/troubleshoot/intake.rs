@@ -7,11 +7,12 @@ use monscope_core::input::{is_lone_sentence, read};
 use monscope_core::mon::Time;
 use monscope_core::scenario::limits::DOCUMENT_MAX;
 use monscope_core::scenario::{ENGINE, Origin, Scenario};
-use monscope_core::text::{Lang, Line, Phrase};
+use monscope_core::text::{Lang, Line};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, File, FileList};
 
 use super::is_simulating;
+use crate::phrase;
 use crate::state::case::{CaseChange, Submission, SubmissionCause};
 use crate::state::{Change, Notice, PageHandle, View};
 
@@ -43,7 +44,7 @@ pub(super) fn open_text(page: &PageHandle, text: &str) {
 /// Returns a name for pasted text, with the lowest number that no file of the case has.
 fn unused_paste_name(page: &PageHandle) -> String {
     let existing_files = files_to_extend(page);
-    let numbered_name = |number: u64| Phrase::CasePasted.with("number", number).text(page.lang);
+    let numbered_name = |number: u64| phrase::CasePasted.with("number", number).text(page.lang);
     let is_unused = |name: &String| existing_files.iter().all(|file| file.name() != *name);
     (1..).map(numbered_name).find(is_unused).unwrap_or_default()
 }
@@ -150,7 +151,7 @@ pub(crate) fn prepare_document(scenario: &mut Scenario, lang: Lang) -> (Time, Op
     let mut lines: Vec<Line> = remarks.iter().map(|remark| Line::plain(remark.text(lang))).collect();
     let engine_version = scenario.engine.unwrap_or(ENGINE);
     if engine_version != ENGINE {
-        let phrase = if engine_version > ENGINE { Phrase::NoticeNewer } else { Phrase::NoticeOlder };
+        let phrase = if engine_version > ENGINE { phrase::NoticeNewer } else { phrase::NoticeOlder };
         lines.push(lang.plain(phrase));
     }
 

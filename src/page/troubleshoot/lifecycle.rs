@@ -5,13 +5,13 @@ use std::rc::Rc;
 
 use monscope_core::mon::Time;
 use monscope_core::scenario::{Origin, Scenario, parse};
-use monscope_core::text::Phrase;
 use monscope_diagnosis::troubleshoot::cluster_key;
 use yew::prelude::*;
 
 use super::intake::{prepare_document, text_file};
 use super::worker::use_worker;
 use super::{local_files, storage};
+use crate::phrase;
 use crate::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
 use crate::state::{Change, PageHandle, Subscription, UpdateRate, View};
 
@@ -114,7 +114,7 @@ pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
     let saved_run_text = || page.run.with_player(|player| player.scenario().clone().into_saved_run().to_text());
     let text = text.unwrap_or_else(|| saved_run_text().into());
 
-    let files = text_file(page.lang.text(Phrase::CaseDocument), &text).into_iter().collect();
+    let files = text_file(page.lang.text(phrase::CaseDocument), &text).into_iter().collect();
     page.dispatch(Change::Case(Submission::new(SubmissionCause::Document, files).into()));
 }
 

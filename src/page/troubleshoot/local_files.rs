@@ -1,13 +1,13 @@
 //! Fetches the files named in `monscope FILE...` from the CLI's server.
 
 use js_sys::Array;
-use monscope_core::text::Phrase;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, Response, window};
 
 use super::intake::open_files;
 use crate::browser::address;
+use crate::phrase;
 use crate::state::case::CaseChange;
 use crate::state::{Change, PageHandle};
 
@@ -30,7 +30,7 @@ pub(super) fn open(page: &PageHandle, token: String) {
             Ok(files) if !files.is_empty() => open_files(&page, files),
             failure => {
                 let message = failure.err().and_then(|error| error.as_string());
-                let message = message.unwrap_or_else(|| page.lang.owned(Phrase::CaseNoServer));
+                let message = message.unwrap_or_else(|| page.lang.owned(phrase::CaseNoServer));
                 page.dispatch(Change::Case(CaseChange::FinishReading(vec![message])));
             }
         }

@@ -12,7 +12,6 @@ mod start;
 mod storage;
 mod worker;
 
-use monscope_core::text::Phrase;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
@@ -22,6 +21,7 @@ use super::browser::{icon, use_element};
 use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, View, use_page};
 use super::widgets::{icon_button, with_code};
+use crate::phrase;
 pub(crate) use banner::{SimulationBanner, is_real_cluster, is_simulating, run_belongs_to_case};
 pub(crate) use intake::{open_transfer, prepare_document};
 pub(crate) use lifecycle::{opens_report, use_case};
@@ -43,7 +43,7 @@ pub(crate) fn Troubleshoot() -> Html {
         <div class="troubleshoot" ref={root}>
             if !page.parts.has_top_bar() {
                 <button type="button" class="line case-close" onclick={page.on_click(Change::View(View::Run))}>
-                    { page.lang.text(Phrase::PageClose) }
+                    { page.lang.text(phrase::PageClose) }
                 </button>
             }
             <div class="case-notices">
@@ -78,18 +78,18 @@ fn progress_notice(page: &PageHandle) -> Html {
         return Html::default();
     }
     let Some(progress) = &page.case.progress else {
-        return html! { <div class="case-notice">{ page.lang.text(Phrase::CaseReading) }</div> };
+        return html! { <div class="case-notice">{ page.lang.text(phrase::CaseReading) }</div> };
     };
 
     let read_mb = progress.bytes_read / BYTES_PER_MB;
     let total_mb = progress.bytes_total / BYTES_PER_MB;
-    let text = Phrase::CaseProgress.with("name", &progress.file).with("done", read_mb).with("total", total_mb);
+    let text = phrase::CaseProgress.with("name", &progress.file).with("done", read_mb).with("total", total_mb);
     html! {
         // Do not announce progress, because the frequent updates would interrupt a screen reader's other output.
         <div class="case-notice" aria-live="off">
             <p>{ text.text(page.lang) }</p>
             <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::StopReading))}>
-                { page.lang.text(Phrase::CaseStop) }
+                { page.lang.text(phrase::CaseStop) }
             </button>
         </div>
     }
@@ -104,10 +104,10 @@ fn error_notice(page: &PageHandle) -> Html {
     html! {
         <div class="case-notice failed">
             <div>
-                <b>{ page.lang.text(Phrase::CaseRefused) }</b>
+                <b>{ page.lang.text(phrase::CaseRefused) }</b>
                 { for page.case.errors.iter().map(|error| html! { <p>{ with_code(error) }</p> }) }
             </div>
-            { icon_button(icon::CROSS, page.lang.text(Phrase::PageClose), on_dismiss) }
+            { icon_button(icon::CROSS, page.lang.text(phrase::PageClose), on_dismiss) }
         </div>
     }
 }

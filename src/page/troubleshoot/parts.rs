@@ -1,11 +1,11 @@
 //! UI elements that the troubleshooting start screen and report share.
 
-use monscope_core::text::Phrase;
 use monscope_diagnosis::findings::NextStep;
 use monscope_diagnosis::shell::{Install, Method};
 use monscope_diagnosis::troubleshoot::Variant;
 use yew::prelude::*;
 
+use crate::phrase;
 use crate::state::case::CaseChange;
 use crate::state::{Change, PageHandle};
 use crate::widgets::{CopyButton, copyable_command, select, with_code};
@@ -21,7 +21,7 @@ pub(super) fn render_steps(steps: &[NextStep]) -> Html {
 
 /// Renders commands with one Copy button each, because they may have to run on different hosts.
 fn commands(commands: &[String]) -> Html {
-    commands.iter().map(|command| copyable_command(command, Phrase::CephCopy)).collect()
+    commands.iter().map(|command| copyable_command(command, phrase::CephCopy)).collect()
 }
 
 /// Renders the script that collects evidence, for the chosen deployment method.
@@ -30,17 +30,17 @@ pub(super) fn collection_section(page: &PageHandle) -> Html {
     let namespace = page.case.variant().and_then(Variant::rook_namespace);
     let install = Install { method: page.case.method(), namespace };
     let script = install.collection_script();
-    let usage = if install.method == Method::Rook { Phrase::CaseCollectOnce } else { Phrase::CaseCollectOnHosts };
+    let usage = if install.method == Method::Rook { phrase::CaseCollectOnce } else { phrase::CaseCollectOnHosts };
 
     html! {
         <div class="collection">
             <p>{ with_code(lang.text(usage)) }</p>
             <div class="case-row">
-                <CopyButton text={script.clone()} label={Phrase::CaseCopyScript} class="line" />
-                <p class="dim">{ lang.text(Phrase::CaseCollectSafety) }</p>
+                <CopyButton text={script.clone()} label={phrase::CaseCopyScript} class="line" />
+                <p class="dim">{ lang.text(phrase::CaseCollectSafety) }</p>
             </div>
             <details>
-                <summary>{ lang.text(Phrase::CaseShowScript) }</summary>
+                <summary>{ lang.text(phrase::CaseShowScript) }</summary>
                 <div class="command"><code>{ script }</code></div>
             </details>
         </div>
@@ -54,11 +54,11 @@ pub(super) fn method_selector(page: &PageHandle) -> Html {
         Method::Rook => "Rook",
         Method::MicroCeph => "MicroCeph",
         Method::Proxmox => "Proxmox",
-        Method::Packages => page.lang.text(Phrase::DiagnosisPackages),
+        Method::Packages => page.lang.text(phrase::DiagnosisPackages),
     };
     let names = Method::ALL.map(|method| method_name(method).to_owned());
     let selected_index = Method::ALL.iter().position(|method| *method == page.case.method()).unwrap_or_default();
-    let label = page.lang.text(Phrase::CaseMethod);
+    let label = page.lang.text(phrase::CaseMethod);
 
     let on_select =
         page.callback(|page, index: usize| page.dispatch(Change::Case(CaseChange::SetMethod(Method::ALL[index]))));

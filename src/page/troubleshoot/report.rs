@@ -1,7 +1,7 @@
 //! The report on the open case, and the log of its events.
 
 use gloo_events::EventListener;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_diagnosis::findings::MonitorStatus;
 use monscope_diagnosis::troubleshoot::{CaseReport, Guide, Simulation, SimulationKind, Variant};
 use wasm_bindgen::JsCast;
@@ -15,6 +15,7 @@ use super::{evidence, finding};
 use crate::browser::host::{focus, scroll_into_view};
 use crate::browser::use_element;
 use crate::panels::recorded_log::RecordedLog;
+use crate::phrase;
 use crate::state::case::{CaseChange, OpenCase};
 use crate::state::{Change, PageHandle, use_page};
 use crate::widgets::{CopyButton, load_chapter, render_blocks, toggle_group, use_loaded, with_code};
@@ -35,7 +36,7 @@ pub(super) fn Report() -> Html {
 
     let has_log = page.case.recording().is_some_and(|recording| recording.has_duration());
     let is_log_shown = has_log && *shows_log;
-    let tabs = [(false, lang.text(Phrase::CaseReportTab)), (true, lang.text(Phrase::CaseLogTab))];
+    let tabs = [(false, lang.text(phrase::CaseReportTab)), (true, lang.text(phrase::CaseLogTab))];
 
     let on_select_tab = page.callback(move |page, wants_log: bool| {
         shows_log.set(wants_log);
@@ -45,7 +46,7 @@ pub(super) fn Report() -> Html {
     });
 
     html! {
-        <section class="case" part="diagnosis" aria-label={lang.text(Phrase::DiagnosisTitle)} ref={root.clone()}>
+        <section class="case" part="diagnosis" aria-label={lang.text(phrase::DiagnosisTitle)} ref={root.clone()}>
             <div class="case-head">
                 <p class="dim">{ evidence::submission_note(page, open_case) }<span>{ &variant.summary }</span></p>
                 if has_log { { toggle_group(&tabs, is_log_shown, &on_select_tab) } }
@@ -117,18 +118,18 @@ fn report_body(
     let has_summary = has_findings_first || report.findings.len() > 1;
     // This heading shares a row with the method selector. Without findings, it also heads the steps that follow.
     let first_heading = if has_summary {
-        Phrase::CaseDetails
+        phrase::CaseDetails
     } else if has_findings {
-        Phrase::CaseFindings
+        phrase::CaseFindings
     } else {
-        Phrase::CaseNextSteps
+        phrase::CaseNextSteps
     };
     let detail = with_code(report.detail.as_deref().unwrap_or_default());
 
     html! {
         <>
             <h2 tabindex="-1">
-                { if has_findings_first { lang.text(Phrase::CaseFindings) } else { report.verdict.as_str() } }
+                { if has_findings_first { lang.text(phrase::CaseFindings) } else { report.verdict.as_str() } }
             </h2>
             if has_findings_first {
                 { finding::render_summary(&report.findings, lang) }
@@ -147,25 +148,25 @@ fn report_body(
             }
             { finding::render_list(page, &report.findings) }
             if needs_more_evidence {
-                if has_findings { { render_heading(Phrase::CaseCollectTitle) } }
+                if has_findings { { render_heading(phrase::CaseCollectTitle) } }
                 { collection_section(page) }
             }
             { simulations_section(page, variant, report) }
             if let Some(elections) = &report.elections {
-                { render_heading(Phrase::CaseEvents) }
+                { render_heading(phrase::CaseEvents) }
                 <p>{ with_code(elections) }</p>
                 { finding::render_list(page, &report.events) }
             }
             if !report.monitors.is_empty() {
-                { render_heading(Phrase::ReportMonitors) }
+                { render_heading(phrase::ReportMonitors) }
                 <dl class="case-monitors">{ for report.monitors.iter().map(monitor_row) }</dl>
             }
             if !report.notes.is_empty() {
-                { render_heading(Phrase::CaseNotes) }
+                { render_heading(phrase::CaseNotes) }
                 { render_paragraphs(&report.notes, "") }
             }
             <div class="case-guides">
-                { render_heading(Phrase::CaseGuides) }
+                { render_heading(phrase::CaseGuides) }
                 <Guides guides={open_case.case.guides.clone()} {lang} />
             </div>
         </>
@@ -184,7 +185,7 @@ fn restart_guide_link(root: &NodeRef, lang: Lang) -> Html {
             focus(guide.first_element_child());
         }
     };
-    html! { <p><button type="button" class="line" {onclick}>{ lang.text(Phrase::CaseRestartGuide) }</button></p> }
+    html! { <p><button type="button" class="line" {onclick}>{ lang.text(phrase::CaseRestartGuide) }</button></p> }
 }
 
 fn render_paragraphs(texts: &[String], class: &'static str) -> Html {
@@ -213,7 +214,7 @@ fn simulations_section(page: &PageHandle, variant: &Variant, report: &CaseReport
     let rows = variant.simulations.iter().map(|simulation| simulation_row(page, simulation));
     html! {
         <>
-            <h3>{ lang.text(Phrase::CaseSimulations) }</h3>
+            <h3>{ lang.text(phrase::CaseSimulations) }</h3>
             { for predictions.iter().map(|text| html! { <p>{ text }</p> }) }
             <ul class="simulations">{ for rows }</ul>
             { for variant.assumptions.iter().map(|text| html! { <p class="dim">{ with_code(text) }</p> }) }
@@ -240,11 +241,11 @@ fn simulation_row(page: &PageHandle, simulation: &Simulation) -> Html {
 /// Returns the text of a simulation's button, and an accessible name that includes the simulation's label.
 fn button_text(simulation: &Simulation, lang: Lang) -> (&'static str, Option<String>) {
     let text = lang.text(match simulation.kind {
-        SimulationKind::Fix => Phrase::CaseSimulateFix,
-        SimulationKind::Monitor | SimulationKind::Cluster => Phrase::CaseSimulate,
-        SimulationKind::Logs => return (lang.text(Phrase::CaseSimulateLogs), None),
+        SimulationKind::Fix => phrase::CaseSimulateFix,
+        SimulationKind::Monitor | SimulationKind::Cluster => phrase::CaseSimulate,
+        SimulationKind::Logs => return (lang.text(phrase::CaseSimulateLogs), None),
     });
-    (text, Some(Phrase::CaseLabelled.with("label", text).with("text", &simulation.label).text(lang)))
+    (text, Some(phrase::CaseLabelled.with("label", text).with("text", &simulation.label).text(lang)))
 }
 
 #[derive(PartialEq, Properties)]
@@ -257,7 +258,7 @@ struct GuidesProps {
 fn Guides(GuidesProps { guides, lang }: &GuidesProps) -> Html {
     let sections = match use_loaded(("troubleshooting", *lang), load_chapter) {
         Some(Some(sections)) => sections,
-        Some(None) => return html! { <p>{ lang.text(Phrase::GuidesUnavailable) }</p> },
+        Some(None) => return html! { <p>{ lang.text(phrase::GuidesUnavailable) }</p> },
         // The titles are shown while the text is loading.
         None => Vec::new(),
     };
@@ -294,20 +295,20 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
     html! {
         <div class="case-actions">
             if can_add_evidence {
-                <button type="button" class="line" onclick={focus_form}>{ lang.text(Phrase::CaseAddEvidence) }</button>
+                <button type="button" class="line" onclick={focus_form}>{ lang.text(phrase::CaseAddEvidence) }</button>
             }
-            <CopyButton text={report.markdown.clone()} label={Phrase::CaseCopyMarkdown} class="line" />
+            <CopyButton text={report.markdown.clone()} label={phrase::CaseCopyMarkdown} class="line" />
             <button type="button" class={if is_anonymous { "solid" } else { "line" }}
-                aria-pressed={is_anonymous.to_string()} title={lang.text(Phrase::CaseAnonymizeTip)}
+                aria-pressed={is_anonymous.to_string()} title={lang.text(phrase::CaseAnonymizeTip)}
                 onclick={page.on_click(Change::Case(CaseChange::Anonymize(!is_anonymous)))}>
-                { lang.text(Phrase::CaseAnonymize) }
+                { lang.text(phrase::CaseAnonymize) }
             </button>
             if is_anonymous && has_real_names {
-                <button type="button" class="line" onclick={show_names}>{ lang.text(Phrase::CaseShowNames) }</button>
+                <button type="button" class="line" onclick={show_names}>{ lang.text(phrase::CaseShowNames) }</button>
             }
-            <button type="button" class="line" onclick={on_print}>{ lang.text(Phrase::CasePrint) }</button>
+            <button type="button" class="line" onclick={on_print}>{ lang.text(phrase::CasePrint) }</button>
             <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::Close))}>
-                { lang.text(Phrase::CaseNew) }
+                { lang.text(phrase::CaseNew) }
             </button>
         </div>
     }
@@ -316,7 +317,7 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
 /// Shows the real names in a notice, which is neither copied nor printed with the report.
 fn show_real_names(page: &PageHandle, report_root: &NodeRef) {
     let names = page.case.open.as_ref().map(|open_case| open_case.case.real_names()).unwrap_or_default();
-    page.notify(false, Phrase::RealNames.with("names", names).line(page.lang));
+    page.notify(false, phrase::RealNames.with("names", names).line(page.lang));
 
     // On a phone, notices are above the report. Scroll there once the notice has been rendered.
     if let Some(report_root) = report_root.cast::<Element>()

@@ -1,7 +1,6 @@
 //! Keeps the standalone page's case across reloads. Session storage belongs to one tab, and is deleted with it.
 
 use js_sys::{Array, Uint8Array};
-use monscope_core::text::Phrase;
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::Case;
 use monscope_view::page_url::Symptom;
@@ -10,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use web_sys::{File, FilePropertyBag, Storage, window};
 
 use crate::browser::site;
+use crate::phrase;
 use crate::state::case::{CaseChange, Submission, SubmissionCause};
 use crate::state::{Change, PageHandle};
 
@@ -35,7 +35,7 @@ impl SavedCase {
         let dispatch = |change| page.dispatch(Change::Case(change));
         if self.files.is_empty() && self.example.is_none() {
             clear();
-            dispatch(CaseChange::FinishReading(vec![page.lang.owned(Phrase::CaseLost)]));
+            dispatch(CaseChange::FinishReading(vec![page.lang.owned(phrase::CaseLost)]));
             return;
         }
 

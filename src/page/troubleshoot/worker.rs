@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use monscope_core::scenario::parse;
-use monscope_core::text::{Line, Phrase, Role, Run};
+use monscope_core::text::{Line, Role, Run};
 use monscope_diagnosis::troubleshoot::Outcome;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::AbortController;
@@ -13,6 +13,7 @@ use yew::prelude::*;
 use super::intake::open_scenario;
 use super::storage;
 use crate::browser::{now_ms, scripts};
+use crate::phrase;
 use crate::protocol::{Job, Progress, Response};
 use crate::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
 use crate::state::{Change, Notice, PageHandle, View};
@@ -72,7 +73,7 @@ impl DiagnosisTask {
     async fn run(self, abort_controller: AbortController) {
         let Some(page) = self.page_if_current() else { return };
         if self.needs_view_switch(&page) {
-            page.notify(false, page.lang.plain(Phrase::CaseReading));
+            page.notify(false, page.lang.plain(phrase::CaseReading));
         }
 
         let job = match self.submission.cause {
@@ -90,7 +91,7 @@ impl DiagnosisTask {
 
         match scripts::run_job(job, self.submission.files.clone(), page.lang, &abort_controller, on_progress).await {
             Some(Response::Diagnosed(outcome)) => self.finish(outcome),
-            _ => self.reject(vec![page.lang.owned(Phrase::CaseNoWorker)]),
+            _ => self.reject(vec![page.lang.owned(phrase::CaseNoWorker)]),
         }
     }
 
@@ -147,7 +148,7 @@ impl DiagnosisTask {
             return;
         }
 
-        let lines = errors.iter().map(|error| code_spans_to_bold(error)).chain([page.lang.plain(Phrase::NoticeBad)]);
+        let lines = errors.iter().map(|error| code_spans_to_bold(error)).chain([page.lang.plain(phrase::NoticeBad)]);
         page.dispatch(Change::Notice(Some(Notice { is_error: true, lines: lines.collect() })));
         page.dispatch(Change::Case(CaseChange::FinishReading(Vec::new())));
     }

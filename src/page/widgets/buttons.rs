@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::browser::host::scroll_into_view;
 use crate::browser::{Icon, icon};
+use crate::phrase;
 use crate::state::PageHandle;
 
 /// Whether the event belongs to the second or a later click of a double click.
@@ -91,12 +92,12 @@ pub(crate) fn select(
 
 /// Formats a tool's tooltip from its name, shortcut and description.
 pub(crate) fn tooltip_text(lang: Lang, tool: Phrase, key: &str, description: Phrase) -> String {
-    Phrase::ToolTip.with("tool", lang.text(tool)).with("key", key).with("what", lang.text(description)).text(lang)
+    phrase::ToolTip.with("tool", lang.text(tool)).with("key", key).with("what", lang.text(description)).text(lang)
 }
 
 /// Appends a keyboard shortcut to a control's description.
 pub(crate) fn with_shortcut(lang: Lang, description: &str, key: &str) -> String {
-    Phrase::TipKey.with("what", description).with("key", key).text(lang)
+    phrase::TipKey.with("what", description).with("key", key).text(lang)
 }
 
 /// Renders a link that calls `on_open`, unless a modifier key asks for a new tab or window. Renders a button if `url`

@@ -5,6 +5,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::browser::write_to_clipboard;
+use crate::phrase;
 use crate::state::use_page;
 
 pub(crate) struct CopyHandle {
@@ -54,8 +55,8 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
     let CopyHandle { was_copied, copy, reset } = use_copy(props.text.clone());
 
     let label = match was_copied {
-        Some(true) => Phrase::CephCopied,
-        Some(false) => Phrase::CaseCopyFailed,
+        Some(true) => phrase::CephCopied,
+        Some(false) => phrase::CaseCopyFailed,
         None => props.label,
     };
     html! {

@@ -1,12 +1,12 @@
 //! The modal dialog component.
 
-use monscope_core::text::Phrase;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use super::buttons::icon_button;
 use crate::browser::host::{close_dialog, open_dialog};
 use crate::browser::icon;
+use crate::phrase;
 use crate::state::{Change, use_page};
 
 #[derive(PartialEq, Properties)]
@@ -50,7 +50,7 @@ pub(crate) fn Modal(props: &ModalProps) -> Html {
         <dialog ref={node} aria-label={title} {onmousedown} {onclick} {oncancel} {onclose}>
             <div class="head">
                 <h2>{ title }</h2>
-                { icon_button(icon::CROSS, page.lang.text(Phrase::PageClose), page.on_click(Change::CloseDialog)) }
+                { icon_button(icon::CROSS, page.lang.text(phrase::PageClose), page.on_click(Change::CloseDialog)) }
             </div>
             { props.children.clone() }
         </dialog>

@@ -1,7 +1,9 @@
 //! Back and Continue, at the foot of the text column.
 
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use yew::prelude::*;
+
+use crate::phrase;
 
 /// A button without a handler is disabled.
 type Handler = Option<Callback<MouseEvent>>;
@@ -11,7 +13,7 @@ pub(crate) fn step_buttons(lang: Lang, on_back: Handler, main: Option<(String, H
     html! {
         <div class="story-foot">
             <button type="button" class="line" aria-keyshortcuts="ArrowLeft" disabled={on_back.is_none()}
-                onclick={on_back}>{ lang.text(Phrase::StoryBack) }</button>
+                onclick={on_back}>{ lang.text(phrase::StoryBack) }</button>
             if let Some((label, onclick)) = main {
                 <button type="button" class="primary solid" disabled={onclick.is_none()} {onclick}>{ label }</button>
             }

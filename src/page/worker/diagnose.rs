@@ -2,8 +2,9 @@
 
 use js_sys::{Date, Promise, Uint8Array};
 use monscope_core::input::instant::Instant;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_diagnosis::evidence::logs::TimeDefaults;
+use monscope_diagnosis::phrase;
 use monscope_diagnosis::troubleshoot::{Outcome, Session};
 use monscope_view::page_url::Symptom;
 use wasm_bindgen::JsValue;
@@ -32,7 +33,7 @@ pub(crate) async fn files(files: &[File], known_file_count: usize, host: &Host, 
             Ok(is_complete) => !is_complete,
             // Only warn: the unreadable entry may be a dropped folder, which looks like a file until it is read.
             Err(_) => {
-                session.warn(Phrase::CaseUnreadable.with("file", file.name()));
+                session.warn(phrase::CaseUnreadable.with("file", file.name()));
                 session.reader().add_unread(&file.name());
                 false
             }
@@ -40,7 +41,7 @@ pub(crate) async fn files(files: &[File], known_file_count: usize, host: &Host, 
 
         let has_more_files = index + 1 < files.len();
         if is_interrupted || (has_more_files && host.is_cancelled()) {
-            session.warn(Phrase::CaseStopped);
+            session.warn(phrase::CaseStopped);
             let first_unread_index = if is_interrupted { index } else { index + 1 };
             for unread_file in &files[first_unread_index..] {
                 session.reader().add_unread(&unread_file.name());

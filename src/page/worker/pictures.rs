@@ -5,12 +5,13 @@ use std::io::{Cursor, Write};
 use js_sys::{Float32Array, Uint8Array};
 use monscope_core::mon::Time;
 use monscope_core::scenario::{self, Scenario};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::draw::Palette;
 use monscope_view::draw::animation::{ColorSource, svg};
 use monscope_view::draw::canvas::Commands;
 use monscope_view::export::animation::slides::SlideDeck;
 use monscope_view::export::animation::{AnimationOptions, busiest, omitted_fault_time, record_animation, whole_story};
+use monscope_view::phrase;
 use wasm_bindgen_futures::JsFuture;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
@@ -57,7 +58,7 @@ pub(crate) fn render_animation(
     let (scenario, export_options) = prepare_export(drawing, whole_story, lang)?;
     if let Some(fault_time) = omitted_fault_time(&scenario, export_options.from) {
         let format_time = |time: Time| lang.span_left(time.since(Time::ZERO));
-        let warning = Phrase::ExportStartOmitted
+        let warning = phrase::ExportStartOmitted
             .with("from", format_time(export_options.from))
             .with("at", format_time(fault_time));
         host.report_progress(&Response::Failed(warning.text(lang)));

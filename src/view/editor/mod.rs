@@ -22,6 +22,7 @@ use monscope_core::scenario::{By, ENGINE, Scenario, Scripted};
 use monscope_core::sim::Action;
 use monscope_core::text::{LocalizedText, Phrase};
 
+use crate::phrase;
 use analysis::Analysis;
 use assist::TextEdit;
 use problems::EditorProblem;
@@ -165,12 +166,12 @@ impl Draft {
         let skipped_lines = &self.analysis.skipped_lines;
         let phrase = match skipped_lines.len() {
             0 => return None,
-            1 => Phrase::EditorSkipsLine,
-            2..=MAX_LISTED_LINES => Phrase::EditorSkipsLines,
-            count => return Some(Phrase::EditorSkipsMany.with("count", count as u64)),
+            1 => phrase::EditorSkipsLine,
+            2..=MAX_LISTED_LINES => phrase::EditorSkipsLines,
+            count => return Some(phrase::EditorSkipsMany.with("count", count as u64)),
         };
         let line_numbers = skipped_lines.iter().map(|index| Phrase::verbatim("{n}").with("n", *index as u64 + 1));
-        Some(phrase.with("lines", LocalizedText::list(line_numbers, Phrase::ListAnd)))
+        Some(phrase.with("lines", LocalizedText::list(line_numbers, phrase::ListAnd)))
     }
 
     /// Writes the user's actions and overlay changes into the text. `player` must be playing [`Self::run`].

@@ -8,11 +8,12 @@ use monscope_core::scenario::format::text::{has_valid_syntax, quote, statement_k
 use monscope_core::scenario::mistakes::AuthorMistake;
 use monscope_core::scenario::recovery::{PartialParse, parse_with_recovery};
 use monscope_core::scenario::syntax::DocError;
-use monscope_core::text::{Arg, LocalizedText, Phrase};
+use monscope_core::text::{Arg, LocalizedText};
 
 use super::assist::TextEdit;
 use super::line_fixes;
 use super::lines::{code_range, with_offsets};
+use crate::phrase;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EditorProblem {
@@ -32,7 +33,7 @@ pub(super) fn collect(text: &str, partial_parse: &PartialParse, redacted_text: O
         && partial_parse.tree.is_none()
     {
         let conversion = TextEdit::new(0..text.len(), scenario.to_text_with_names());
-        return vec![document_problem(Phrase::EditorJson.into(), Some(conversion))];
+        return vec![document_problem(phrase::EditorJson.into(), Some(conversion))];
     }
 
     let lines: Vec<_> = with_offsets(text).collect();
@@ -48,7 +49,7 @@ pub(super) fn collect(text: &str, partial_parse: &PartialParse, redacted_text: O
         // An error that is identical in the redacted text cannot contain a key.
         let may_quote_secret = redacted_errors.as_ref().is_some_and(|errors| !errors.contains(error));
         if may_quote_secret {
-            problem.message = Phrase::EditorSecret.into();
+            problem.message = phrase::EditorSecret.into();
             problem.fix = None;
         }
         problems.push(problem);
@@ -81,7 +82,7 @@ fn problem_from_error(error: &DocError, text: &str, lines: &[(usize, &str)]) -> 
     let (line_offset, line) = lines[line_index];
     let word_range = word_at(line, error.column);
     let to_absolute = |range: Range<usize>| line_offset + range.start..line_offset + range.end;
-    let fix = if message == Phrase::DocNeedsModern.into() {
+    let fix = if message == phrase::DocNeedsModern.into() {
         Some(add_setting(text, "edition modern"))
     } else {
         suggest_replacement(&message, line, word_range.clone())
@@ -91,9 +92,9 @@ fn problem_from_error(error: &DocError, text: &str, lines: &[(usize, &str)]) -> 
 }
 
 fn problem_without_line(message: LocalizedText, text: &str) -> EditorProblem {
-    let lacks_monitors = message == Phrase::DocEmpty.into() || message == Phrase::DocMissing.with("name", "monitors");
+    let lacks_monitors = message == phrase::DocEmpty.into() || message == phrase::DocMissing.with("name", "monitors");
     if lacks_monitors {
-        document_problem(Phrase::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")))
+        document_problem(phrase::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")))
     } else {
         document_problem(message, None)
     }

@@ -16,6 +16,7 @@ use proptest::test_runner::{FileFailurePersistence, RngSeed};
 
 use super::assist::{Completion, highlight};
 use super::*;
+use crate::phrase;
 
 fn draft(text: &str) -> Draft {
     Draft::new(text, &Scenario::of(5))
@@ -380,7 +381,7 @@ fn check_action(draft: &mut Draft, now: Time, action: Action) {
         "the original lines should be kept in order"
     );
     // Skip actions that need the modern edition: the page would not have offered them for this scenario.
-    if draft.analysis.problems.iter().any(|problem| problem.message == Phrase::DocNeedsModern.into()) {
+    if draft.analysis.problems.iter().any(|problem| problem.message == phrase::DocNeedsModern.into()) {
         return;
     }
     assert_eq!(draft.analysis.problems.len(), problem_count, "{}", draft.text);

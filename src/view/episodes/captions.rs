@@ -6,9 +6,10 @@ use monscope_core::player::episodes::Episode;
 use monscope_core::player::episodes::step::Step;
 use monscope_core::player::phases::{PhaseKind, Phases};
 use monscope_core::scenario::ConceptSet;
-use monscope_core::text::{Lang, Line, LocalizedText, Phrase};
+use monscope_core::text::{Lang, Line, LocalizedText};
 
 use super::sentence;
+use crate::phrase;
 use crate::wording::names::Names;
 use crate::wording::reword_message;
 
@@ -57,7 +58,7 @@ pub(crate) fn held_caption(phases: &Phases, player: &Player, lang: Lang) -> Opti
 
     let election_count = outlook.iter().filter(|phase| phase.kind == PhaseKind::Propose).count();
     if election_count > 1 {
-        Some(lang.plain(Phrase::CaptionFastForward))
+        Some(lang.plain(phrase::CaptionFastForward))
     } else {
         Some(Names { player, lang }.title_caption(&episode))
     }
@@ -77,9 +78,9 @@ fn caption_of<'a>(
     let Names { player, lang } = names;
     let line = |message: LocalizedText| reword_message(message, hidden).line(lang);
     let world = player.world();
-    let Some(episode) = phases.episodes.current(player) else { return lang.plain(Phrase::AnswerNotStarted) };
+    let Some(episode) = phases.episodes.current(player) else { return lang.plain(phrase::AnswerNotStarted) };
     if let Some((count, needed)) = phases.followed_minority(world) {
-        return line(Phrase::CaptionMinority.with("count", count as u64).with("needed", needed as u64));
+        return line(phrase::CaptionMinority.with("count", count as u64).with("needed", needed as u64));
     }
     if let Some(conclusion) = episode.conclusion {
         return line(names.conclusion_caption(conclusion));
@@ -106,12 +107,12 @@ impl Names<'_> {
         let world = self.player.world();
         if world.serving_leaders().count() > 1 {
             let leaders = world.serving_leaders().map(|leader| leader.id).collect();
-            return Phrase::EndSeveralLeaders.with("mons", self.mons(leaders));
+            return phrase::EndSeveralLeaders.with("mons", self.mons(leaders));
         }
 
         match world.serving().map(|leader| world.monitor(leader)) {
             Some(leader) => self.leader_caption(leader.id, leader.quorum.len(), leader.monmap.len()),
-            None => Phrase::CaptionBlocked.into(),
+            None => phrase::CaptionBlocked.into(),
         }
     }
 }

@@ -15,6 +15,7 @@ use monscope_core::sim::{MonSet, SyncSetback};
 use monscope_core::text::{LocalizedText, Phrase};
 
 use super::{MAX_LISTED_ITEMS, describe_faults, join_sentences, rule_effect};
+use crate::phrase;
 use crate::wording::names::{Names, name};
 
 /// The shortest outage that is not rounded to zero.
@@ -65,12 +66,12 @@ impl Names<'_> {
                 (self.quorum_summary(quorum, conclusion), self.explain_quorum(quorum, episode, conclusion))
             }
             EndState::SeveralLeaders(leaders) => (
-                Phrase::EndSeveralLeaders.with("mons", self.mons(*leaders)),
+                phrase::EndSeveralLeaders.with("mons", self.mons(*leaders)),
                 self.explain_several_leaders(*leaders, &conclusion.blame),
             ),
             EndState::NoQuorum(obstacle) => {
                 let explanation = self.explain_obstacle(obstacle.as_ref()).text(lang);
-                (Phrase::EndNoQuorum.into(), vec![self.faults(&conclusion.limiting_faults), explanation])
+                (phrase::EndNoQuorum.into(), vec![self.faults(&conclusion.limiting_faults), explanation])
             }
             EndState::RepeatedElections { winners, cause } => {
                 let mut sentences = Vec::new();
@@ -82,23 +83,23 @@ impl Names<'_> {
                 if episode.end.is_none_or(|end| self.player.now() < end) {
                     sentences.push(self.victories_so_far(episode, conclusion));
                 }
-                (Phrase::EndRepeated.into(), sentences)
+                (phrase::EndRepeated.into(), sentences)
             }
-            EndState::Undecided => (Phrase::EndUndecided.into(), vec![lang.owned(Phrase::EndWorkLimit)]),
+            EndState::Undecided => (phrase::EndUndecided.into(), vec![lang.owned(phrase::EndWorkLimit)]),
         }
     }
 
     fn victories_so_far(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> String {
         let count = u64::from(self.player.world().victories() - conclusion.prior_victories);
         let elapsed = self.player.now().since(episode.start).round_up(Span::SECOND);
-        Phrase::EndVictories.with("n", count).with("span", self.lang.span_whole(elapsed)).text(self.lang)
+        phrase::EndVictories.with("n", count).with("span", self.lang.span_whole(elapsed)).text(self.lang)
     }
 
     /// Describes the blamed faults, and says so if the simulation has not established that they are the cause.
     fn describe_blame(&self, conclusion: &Conclusion) -> String {
         let blame = &conclusion.blame;
         let is_in_doubt = blame.established().len() < blame.faults.len() && !self.blames_missing_wait(conclusion);
-        let doubt = if is_in_doubt { self.lang.text(Phrase::EndUntested) } else { "" };
+        let doubt = if is_in_doubt { self.lang.text(phrase::EndUntested) } else { "" };
         join_sentences(&[self.faults(&blame.faults), doubt.to_owned()])
     }
 
@@ -106,20 +107,20 @@ impl Names<'_> {
     fn push_remarks(&self, conclusion: &Conclusion, sentences: &mut Vec<String>) {
         let lang = self.lang;
         if let Some(ends) = conclusion.stalled_link {
-            sentences.push(Phrase::EndStalledLink.with("mons", self.mons(ends)).text(lang));
+            sentences.push(phrase::EndStalledLink.with("mons", self.mons(ends)).text(lang));
         }
         if !conclusion.switching_monitors.is_empty() {
             let mons = self.mons(conclusion.switching_monitors);
-            sentences.push(Phrase::EndSwitchingMonmaps.with("mons", mons).text(lang));
+            sentences.push(phrase::EndSwitchingMonmaps.with("mons", mons).text(lang));
         }
 
         sentences.extend(conclusion.sync_loops.iter().map(|&(setback, mons)| self.explain_sync_loop(setback, mons)));
 
         if let Some(version) = conclusion.conflicting_version {
-            sentences.push(Phrase::Conflict.with("version", version).text(lang));
+            sentences.push(phrase::Conflict.with("version", version).text(lang));
         }
         if let Some(version) = conclusion.earlier_conflicting_version {
-            sentences.push(Phrase::EndConflictRemains.with("version", version).text(lang));
+            sentences.push(phrase::EndConflictRemains.with("version", version).text(lang));
         }
 
         if let Some(blame) = conclusion.rule_blame {
@@ -132,7 +133,7 @@ impl Names<'_> {
             sentences.push(self.explain_requests(conclusion));
         }
         if let Some(faults) = &conclusion.persistent_faults {
-            sentences.extend([self.faults(faults), lang.owned(Phrase::EndRecurring)]);
+            sentences.extend([self.faults(faults), lang.owned(phrase::EndRecurring)]);
         }
 
         // Chance cannot supply a missing majority.
@@ -141,7 +142,7 @@ impl Names<'_> {
             EndState::NoQuorum(Some(Obstacle::NoMajority { .. } | Obstacle::NoReachableMajority { .. }))
         );
         if conclusion.is_provisional && !is_certain {
-            sentences.push(lang.owned(Phrase::EndProvisional));
+            sentences.push(lang.owned(phrase::EndProvisional));
         }
     }
 
@@ -153,25 +154,25 @@ impl Names<'_> {
 
     fn explain_sync_loop(&self, setback: SyncSetback, mons: MonSet) -> String {
         let reason = match setback {
-            SyncSetback::Drift => Phrase::EndSyncDrift,
-            SyncSetback::Trimmed => Phrase::EndSyncTrimmed,
-            SyncSetback::Timeout => Phrase::EndSyncTimeout,
-            SyncSetback::Interrupted => Phrase::EndSyncInterrupted,
+            SyncSetback::Drift => phrase::EndSyncDrift,
+            SyncSetback::Trimmed => phrase::EndSyncTrimmed,
+            SyncSetback::Timeout => phrase::EndSyncTimeout,
+            SyncSetback::Interrupted => phrase::EndSyncInterrupted,
         };
-        let phrase = if mons.len() == 1 { Phrase::EndSyncLoopOne } else { Phrase::EndSyncLoop };
+        let phrase = if mons.len() == 1 { phrase::EndSyncLoopOne } else { phrase::EndSyncLoop };
         phrase.with("mons", self.mons(mons)).with("reason", reason).text(self.lang)
     }
 
     fn explain_several_leaders(&self, leaders: MonSet, blame: &Blame) -> Vec<String> {
         let mut sentences = Vec::new();
         if let Some(leader) = leaders.iter().find(|leader| blame.faults.contains(&Fault::Exited(*leader))) {
-            sentences.push(Phrase::EndExitedLeader.with("mon", self.mon(leader)).text(self.lang));
+            sentences.push(phrase::EndExitedLeader.with("mon", self.mon(leader)).text(self.lang));
         }
-        sentences.push(self.lang.owned(Phrase::EndSeparateQuorums));
+        sentences.push(self.lang.owned(phrase::EndSeparateQuorums));
 
         // Quorums that a cut separates can merge after its repair, because a delayed proposal then arrives.
         if !blame.established().iter().any(Fault::is_cut) {
-            sentences.push(self.lang.owned(Phrase::EndQuorumsDoNotProbe));
+            sentences.push(self.lang.owned(phrase::EndQuorumsDoNotProbe));
         }
         sentences
     }
@@ -189,11 +190,11 @@ impl Names<'_> {
 
     fn explain_rules(&self, RuleBlame { rules, improvement }: RuleBlame) -> String {
         let comparison = match improvement {
-            Improvement::NoSecondLeader { has_quorum: true } => Phrase::EndRuleNoSecondLeader.into(),
-            Improvement::NoSecondLeader { has_quorum: false } => Phrase::EndRuleNoLeader.into(),
-            Improvement::Quorum(size) => Phrase::EndRuleQuorum.with("count", size as u64),
-            Improvement::Sooner(gain) => Phrase::EndRuleSooner.with("span", self.lang.span_left(gain)),
-            Improvement::NoConflict => Phrase::EndRuleNoConflict.into(),
+            Improvement::NoSecondLeader { has_quorum: true } => phrase::EndRuleNoSecondLeader.into(),
+            Improvement::NoSecondLeader { has_quorum: false } => phrase::EndRuleNoLeader.into(),
+            Improvement::Quorum(size) => phrase::EndRuleQuorum.with("count", size as u64),
+            Improvement::Sooner(gain) => phrase::EndRuleSooner.with("span", self.lang.span_left(gain)),
+            Improvement::NoConflict => phrase::EndRuleNoConflict.into(),
         };
 
         let sentences = rules.iter().map(rule_effect).chain([comparison.with("rules", rule_names(rules))]);
@@ -203,21 +204,21 @@ impl Names<'_> {
     fn explain_requests(&self, conclusion: &Conclusion) -> String {
         let failed = &conclusion.failed_requests;
         let mut sentences = Vec::new();
-        for (phrase, indices) in [(Phrase::EndRefused, &failed.refused), (Phrase::EndQueued, &failed.queued)] {
+        for (phrase, indices) in [(phrase::EndRefused, &failed.refused), (phrase::EndQueued, &failed.queued)] {
             for entry in indices.iter().take(MAX_LISTED_ITEMS).filter_map(|index| self.player.script().get(*index)) {
                 sentences.push(phrase.with("action", self.command(&entry.action)).text(self.lang));
             }
         }
 
-        if sentences.is_empty() { self.lang.owned(Phrase::EndUncommitted) } else { join_sentences(&sentences) }
+        if sentences.is_empty() { self.lang.owned(phrase::EndUncommitted) } else { join_sentences(&sentences) }
     }
 
     pub(super) fn conclusion_label(&self, conclusion: &Conclusion) -> Option<LocalizedText> {
         match &conclusion.result {
-            EndState::Quorum(quorum) => Some(Phrase::EpisodeLeads.with("mon", self.mon(quorum.leader))),
-            EndState::SeveralLeaders(leaders) => Some(Phrase::EpisodeLeadTogether.with("mons", self.mons(*leaders))),
-            EndState::NoQuorum(_) => Some(Phrase::EpisodeNoQuorum.into()),
-            EndState::RepeatedElections { .. } => Some(Phrase::EpisodeRepeated.into()),
+            EndState::Quorum(quorum) => Some(phrase::EpisodeLeads.with("mon", self.mon(quorum.leader))),
+            EndState::SeveralLeaders(leaders) => Some(phrase::EpisodeLeadTogether.with("mons", self.mons(*leaders))),
+            EndState::NoQuorum(_) => Some(phrase::EpisodeNoQuorum.into()),
+            EndState::RepeatedElections { .. } => Some(phrase::EpisodeRepeated.into()),
             EndState::Undecided => None,
         }
     }
@@ -226,38 +227,38 @@ impl Names<'_> {
         match &conclusion.result {
             EndState::Quorum(quorum) => self.leader_caption(quorum.leader, quorum.members.len(), quorum.monmap_size),
             EndState::SeveralLeaders(leaders) => match conclusion.conflicting_version {
-                Some(version) => Phrase::Conflict.with("version", version),
-                None => Phrase::EndSeveralLeaders.with("mons", self.mons(*leaders)),
+                Some(version) => phrase::Conflict.with("version", version),
+                None => phrase::EndSeveralLeaders.with("mons", self.mons(*leaders)),
             },
             EndState::NoQuorum(obstacle) => match *obstacle {
-                Some(Obstacle::NoMajority { available: MonSet::EMPTY, .. }) => Phrase::EndNoVoters.into(),
+                Some(Obstacle::NoMajority { available: MonSet::EMPTY, .. }) => phrase::EndNoVoters.into(),
                 Some(Obstacle::NoMajority { available, monmap_size }) => {
-                    with_counts(Phrase::CaptionNoMajority, available.len(), monmap_size)
+                    with_counts(phrase::CaptionNoMajority, available.len(), monmap_size)
                 }
                 Some(Obstacle::NoReachableMajority { most, monmap_size, .. }) => {
-                    with_counts(Phrase::CaptionNoReachableMajority, most, monmap_size)
+                    with_counts(phrase::CaptionNoReachableMajority, most, monmap_size)
                 }
-                Some(Obstacle::NoEligibleLeader(_)) => Phrase::CaptionNoEligibleLeader.into(),
+                Some(Obstacle::NoEligibleLeader(_)) => phrase::CaptionNoEligibleLeader.into(),
                 Some(Obstacle::WastedVotes { candidate, .. }) => {
-                    Phrase::CaptionWastedVotes.with("mon", self.mon(candidate))
+                    phrase::CaptionWastedVotes.with("mon", self.mon(candidate))
                 }
-                _ => Phrase::CaptionBlocked.into(),
+                _ => phrase::CaptionBlocked.into(),
             },
             EndState::RepeatedElections { cause, .. } => match *cause {
-                Some(StormCause::Rivals { mons, .. }) => Phrase::CaptionRivals.with("mons", self.mons(mons)),
+                Some(StormCause::Rivals { mons, .. }) => phrase::CaptionRivals.with("mons", self.mons(mons)),
                 Some(StormCause::Outsider { mon, .. } | StormCause::MissedVictory { mon, .. }) => {
-                    Phrase::CaptionOutsider.with("mon", self.mon(mon))
+                    phrase::CaptionOutsider.with("mon", self.mon(mon))
                 }
-                Some(StormCause::Timeouts { mons, .. }) => Phrase::EndTimeouts.with("mons", self.mons(mons)),
-                None => Phrase::EndRepeated.into(),
+                Some(StormCause::Timeouts { mons, .. }) => phrase::EndTimeouts.with("mons", self.mons(mons)),
+                None => phrase::EndRepeated.into(),
             },
-            EndState::Undecided => Phrase::EndUndecided.into(),
+            EndState::Undecided => phrase::EndUndecided.into(),
         }
     }
 
     fn quorum_summary(&self, quorum: &LastingQuorum, conclusion: &Conclusion) -> LocalizedText {
         let (phrase, others) =
-            if conclusion.had_election { leader_reason(quorum) } else { (Phrase::EndUnchanged, quorum.disallowed) };
+            if conclusion.had_election { leader_reason(quorum) } else { (phrase::EndUnchanged, quorum.disallowed) };
         phrase.with("mon", self.mon(quorum.leader)).with("mons", self.mons(others))
     }
 
@@ -269,11 +270,11 @@ impl Names<'_> {
         let is_unaffected =
             !conclusion.had_election && !conclusion.is_provisional && !conclusion.has_uncommitted_request;
         if is_unaffected && quorum.monmap_size > 1 {
-            sentences.push(lang.owned(if was_blocked { Phrase::EndBriefFault } else { Phrase::EndLeasesArrive }));
+            sentences.push(lang.owned(if was_blocked { phrase::EndBriefFault } else { phrase::EndLeasesArrive }));
         }
 
         if matches!(quorum.reason, LeaderReason::OnlyMonitor { has_exited: true }) {
-            sentences.push(lang.owned(Phrase::EndExitedAlone));
+            sentences.push(lang.owned(phrase::EndExitedAlone));
         }
 
         let mut has_cut_lowered_score = false;
@@ -285,7 +286,7 @@ impl Names<'_> {
                 sentences.push(self.explain_penalty(penalty, mons).text(lang));
             }
             if !quorum.disallowed.is_empty() {
-                sentences.push(Phrase::EndDisallowed.with("mons", self.mons(quorum.disallowed)).text(lang));
+                sentences.push(phrase::EndDisallowed.with("mons", self.mons(quorum.disallowed)).text(lang));
             }
         }
 
@@ -299,10 +300,10 @@ impl Names<'_> {
 
         // This sentence calls the cut harmless, so it would contradict a penalty for a cut.
         if quorum.has_cut_between_peons && !has_cut_lowered_score {
-            sentences.push(lang.owned(Phrase::EndCutBetweenPeons));
+            sentences.push(lang.owned(phrase::EndCutBetweenPeons));
         }
         if !quorum.early_leases.is_empty() {
-            sentences.push(Phrase::EndEarlyLeases.with("mons", self.mons(quorum.early_leases)).text(lang));
+            sentences.push(phrase::EndEarlyLeases.with("mons", self.mons(quorum.early_leases)).text(lang));
         }
         // Startup is not an outage.
         if was_blocked && conclusion.prior_victories > 0 {
@@ -318,26 +319,26 @@ impl Names<'_> {
             Absence::Down => fault_text(Fault::Down),
             Absence::Paused => fault_text(Fault::Paused),
             Absence::Exited => fault_text(Fault::Exited),
-            Absence::TooOld => describe(Phrase::EndTooOld),
-            Absence::Unreachable => describe(Phrase::EndUnreachable),
-            Absence::Filtered => describe(Phrase::EndFiltered),
-            Absence::Slow => describe(Phrase::EndSlow),
-            Absence::Lossy => describe(Phrase::EndLossy),
-            Absence::Ignored | Absence::Unknown => describe(Phrase::EndAbsent),
+            Absence::TooOld => describe(phrase::EndTooOld),
+            Absence::Unreachable => describe(phrase::EndUnreachable),
+            Absence::Filtered => describe(phrase::EndFiltered),
+            Absence::Slow => describe(phrase::EndSlow),
+            Absence::Lossy => describe(phrase::EndLossy),
+            Absence::Ignored | Absence::Unknown => describe(phrase::EndAbsent),
         }
     }
 
     fn explain_ignored(&self, mons: MonSet) -> String {
         let admits_outsiders = !self.player.world().rules_off().contains(ElectionRule::AdmitOutsider);
-        let phrase = if admits_outsiders { Phrase::EndIgnored } else { Phrase::EndBehind };
+        let phrase = if admits_outsiders { phrase::EndIgnored } else { phrase::EndBehind };
         phrase.with("mons", self.mons(mons)).text(self.lang)
     }
 
     /// Says that a stretch cluster has lost a site, or recovered one.
     fn describe_site_change(&self, conclusion: &Conclusion) -> Option<String> {
         let (phrase, site) = match conclusion.lost_site {
-            Some(site) => (Phrase::EndDegraded, site),
-            None => (Phrase::EndRecovered, conclusion.recovered_site?),
+            Some(site) => (phrase::EndDegraded, site),
+            None => (phrase::EndRecovered, conclusion.recovered_site?),
         };
         Some(phrase.with("site", self.player.world().location(site).unwrap_or_default()).text(self.lang))
     }
@@ -346,9 +347,9 @@ impl Names<'_> {
         let lang = self.lang;
         let message = match conclusion.blocked_since {
             Some(at) if at < episode.start => {
-                Phrase::EndBlockedEarlier.with("at", lang.span_left(at.since(Time::ZERO)))
+                phrase::EndBlockedEarlier.with("at", lang.span_left(at.since(Time::ZERO)))
             }
-            _ => Phrase::EndBlocked.into(),
+            _ => phrase::EndBlocked.into(),
         };
         let total = lang.span(conclusion.blocked);
         let mut sentences = vec![message.with("span", &total).text(lang)];
@@ -356,58 +357,58 @@ impl Names<'_> {
         // A sweep shows the longest outage, so give that too.
         let longest = lang.span(conclusion.longest_blocked);
         if longest != total {
-            sentences.push(Phrase::EndLongestOutage.with("span", longest).text(lang));
+            sentences.push(phrase::EndLongestOutage.with("span", longest).text(lang));
         }
         join_sentences(&sentences)
     }
 
     pub(super) fn explain_penalty(&self, penalty: Penalty, mons: MonSet) -> LocalizedText {
         let message = match penalty {
-            Penalty::Cut(ends) => Phrase::EndScoreCut.with("ends", self.mons(ends)),
-            Penalty::BothWereCut => Phrase::EndScoreBothWereCut.into(),
-            Penalty::ReporterWasPaused(peer) => self.with_other(Phrase::EndScoreReporterWasPaused, peer),
-            Penalty::WasCut => Phrase::EndScoreWasCut.into(),
-            Penalty::WasDown if mons.len() == 1 => Phrase::EndScoreWasDownOne.into(),
-            Penalty::WasDown => Phrase::EndScoreWasDown.into(),
-            Penalty::WasPaused => Phrase::EndScoreWasPaused.into(),
-            Penalty::MissedPings(peer) => Phrase::EndScoreMissedPings.with("other", self.mon(peer)),
-            Penalty::Unreported => Phrase::EndScoreUnreported.into(),
-            Penalty::Rounding => Phrase::EndScoreRounding.into(),
+            Penalty::Cut(ends) => phrase::EndScoreCut.with("ends", self.mons(ends)),
+            Penalty::BothWereCut => phrase::EndScoreBothWereCut.into(),
+            Penalty::ReporterWasPaused(peer) => self.with_other(phrase::EndScoreReporterWasPaused, peer),
+            Penalty::WasCut => phrase::EndScoreWasCut.into(),
+            Penalty::WasDown if mons.len() == 1 => phrase::EndScoreWasDownOne.into(),
+            Penalty::WasDown => phrase::EndScoreWasDown.into(),
+            Penalty::WasPaused => phrase::EndScoreWasPaused.into(),
+            Penalty::MissedPings(peer) => phrase::EndScoreMissedPings.with("other", self.mon(peer)),
+            Penalty::Unreported => phrase::EndScoreUnreported.into(),
+            Penalty::Rounding => phrase::EndScoreRounding.into(),
         };
         message.with("mons", self.mons(mons))
     }
 
     fn explain_obstacle(&self, obstacle: Option<&Obstacle>) -> LocalizedText {
-        let Some(obstacle) = obstacle else { return Phrase::EndNoWinner.into() };
+        let Some(obstacle) = obstacle else { return phrase::EndNoWinner.into() };
         match *obstacle {
-            Obstacle::NoMajority { available: MonSet::EMPTY, .. } => Phrase::EndNoVoters.into(),
+            Obstacle::NoMajority { available: MonSet::EMPTY, .. } => phrase::EndNoVoters.into(),
             Obstacle::NoMajority { available, monmap_size } => {
-                with_counts(Phrase::EndNoMajority, available.len(), monmap_size).with("mons", self.mons(available))
+                with_counts(phrase::EndNoMajority, available.len(), monmap_size).with("mons", self.mons(available))
             }
             Obstacle::NoReachableMajority { most, monmap_size } => {
-                with_counts(Phrase::EndNoReachableMajority, most, monmap_size)
+                with_counts(phrase::EndNoReachableMajority, most, monmap_size)
             }
-            Obstacle::NoEligibleLeader(mons) => Phrase::EndNoEligibleLeader.with("mons", self.mons(mons)),
+            Obstacle::NoEligibleLeader(mons) => phrase::EndNoEligibleLeader.with("mons", self.mons(mons)),
             Obstacle::WastedVotes { candidate, voters } => {
-                Phrase::EndWastedVotes.with("mon", self.mon(candidate)).with("mons", self.mons(voters))
+                phrase::EndWastedVotes.with("mon", self.mon(candidate)).with("mons", self.mons(voters))
             }
-            Obstacle::StuckProbing(mons) => Phrase::EndStuckProbing.with("mons", self.mons(mons)),
-            Obstacle::FilteredUpdates(leader) => Phrase::EndFilteredUpdates.with("mon", self.mon(leader)),
-            Obstacle::SlowVotes => Phrase::EndSlowVotes.into(),
-            Obstacle::Network => Phrase::EndFaultyLinks.into(),
+            Obstacle::StuckProbing(mons) => phrase::EndStuckProbing.with("mons", self.mons(mons)),
+            Obstacle::FilteredUpdates(leader) => phrase::EndFilteredUpdates.with("mon", self.mon(leader)),
+            Obstacle::SlowVotes => phrase::EndSlowVotes.into(),
+            Obstacle::Network => phrase::EndFaultyLinks.into(),
         }
     }
 
     fn explain_storm(&self, winners: MonSet, cause: Option<&StormCause>) -> LocalizedText {
         let with_pair = |phrase: Phrase, mon, other| phrase.with("mon", self.mon(mon)).with("other", self.mon(other));
         match cause.copied() {
-            Some(StormCause::Rivals { mons }) => Phrase::EndRivals.with("mons", self.mons(mons)),
+            Some(StormCause::Rivals { mons }) => phrase::EndRivals.with("mons", self.mons(mons)),
             Some(StormCause::Outsider { mon, leader, is_slow }) => {
-                with_pair(if is_slow { Phrase::EndSlowOutsider } else { Phrase::EndOutsider }, mon, leader)
+                with_pair(if is_slow { phrase::EndSlowOutsider } else { phrase::EndOutsider }, mon, leader)
             }
-            Some(StormCause::MissedVictory { mon, leader }) => with_pair(Phrase::EndMissedVictory, mon, leader),
-            Some(StormCause::Timeouts { mons }) => Phrase::EndTimeouts.with("mons", self.mons(mons)),
-            None => Phrase::EndWinners.with("mons", self.mons(winners)),
+            Some(StormCause::MissedVictory { mon, leader }) => with_pair(phrase::EndMissedVictory, mon, leader),
+            Some(StormCause::Timeouts { mons }) => phrase::EndTimeouts.with("mons", self.mons(mons)),
+            None => phrase::EndWinners.with("mons", self.mons(winners)),
         }
     }
 
@@ -419,15 +420,15 @@ impl Names<'_> {
 /// Returns the phrase that says why the leader won, and the other monitors that the phrase can name.
 fn leader_reason(quorum: &LastingQuorum) -> (Phrase, MonSet) {
     let phrase = match &quorum.reason {
-        LeaderReason::OnlyMonitor { .. } => Phrase::EndOnlyMonitor,
-        LeaderReason::LowestRank => Phrase::EndLowestRank,
-        LeaderReason::LowestRankInQuorum => Phrase::EndLowestRankInQuorum,
-        LeaderReason::LowestAllowedRank => Phrase::EndLowestAllowedRank,
-        LeaderReason::Score(None) => Phrase::EndScore,
-        LeaderReason::Score(Some(scores)) if !scores.tied.is_empty() => return (Phrase::EndScoreTie, scores.tied),
-        LeaderReason::Score(Some(scores)) if scores.lower.is_empty() => Phrase::EndOnlyAllowed,
-        LeaderReason::Score(Some(scores)) if scores.penalties.is_empty() => Phrase::EndUnbeaten,
-        LeaderReason::Score(Some(scores)) => return (Phrase::EndHigherScore, scores.lower),
+        LeaderReason::OnlyMonitor { .. } => phrase::EndOnlyMonitor,
+        LeaderReason::LowestRank => phrase::EndLowestRank,
+        LeaderReason::LowestRankInQuorum => phrase::EndLowestRankInQuorum,
+        LeaderReason::LowestAllowedRank => phrase::EndLowestAllowedRank,
+        LeaderReason::Score(None) => phrase::EndScore,
+        LeaderReason::Score(Some(scores)) if !scores.tied.is_empty() => return (phrase::EndScoreTie, scores.tied),
+        LeaderReason::Score(Some(scores)) if scores.lower.is_empty() => phrase::EndOnlyAllowed,
+        LeaderReason::Score(Some(scores)) if scores.penalties.is_empty() => phrase::EndUnbeaten,
+        LeaderReason::Score(Some(scores)) => return (phrase::EndHigherScore, scores.lower),
     };
     (phrase, quorum.disallowed)
 }

@@ -17,6 +17,7 @@ use monscope_core::sim::{EventId, MonSet};
 use monscope_core::text::{Lang, Line, LocalizedText, Phrase};
 use serde::Serialize;
 
+use crate::phrase;
 use crate::wording::names::Names;
 pub use conclusion::ConclusionText;
 pub(crate) use faults::describe_faults;
@@ -71,7 +72,7 @@ impl EpisodeText {
     /// Returns the action and its result in one line.
     pub fn summary(&self, lang: Lang) -> String {
         match self.conclusion.as_ref().and_then(|conclusion| conclusion.label.as_ref()) {
-            Some(result) => Phrase::EpisodeChipResult.with("episode", &self.title).with("result", result).text(lang),
+            Some(result) => phrase::EpisodeChipResult.with("episode", &self.title).with("result", result).text(lang),
             None => self.title.clone(),
         }
     }
@@ -169,7 +170,7 @@ impl Names<'_> {
     }
 
     fn leader_caption(&self, leader: MonId, quorum_size: usize, monmap_size: usize) -> LocalizedText {
-        let phrase = if monmap_size == 1 { Phrase::CaptionLeadingAlone } else { Phrase::CaptionLeading };
+        let phrase = if monmap_size == 1 { phrase::CaptionLeadingAlone } else { phrase::CaptionLeading };
         phrase.with("mon", self.mon(leader)).with("count", quorum_size as u64).with("total", monmap_size as u64)
     }
 }
@@ -177,12 +178,12 @@ impl Names<'_> {
 /// Says how the monitors behave while `rule` is off.
 fn rule_effect(rule: ElectionRule) -> LocalizedText {
     let effect = match rule {
-        ElectionRule::Majority => Phrase::EffectMajority,
-        ElectionRule::WaitForAll => Phrase::EffectWaitForAll,
-        ElectionRule::VoterGrace => Phrase::EffectVoterGrace,
-        ElectionRule::AdmitOutsider => Phrase::EffectAdmitOutsider,
+        ElectionRule::Majority => phrase::EffectMajority,
+        ElectionRule::WaitForAll => phrase::EffectWaitForAll,
+        ElectionRule::VoterGrace => phrase::EffectVoterGrace,
+        ElectionRule::AdmitOutsider => phrase::EffectAdmitOutsider,
     };
-    effect.with("rule", Phrase::RuleName.with("rule", rule.name()))
+    effect.with("rule", phrase::RuleName.with("rule", rule.name()))
 }
 
 /// Returns a monitor's name without the `mon.` prefix.
@@ -190,9 +191,9 @@ type NameLookup<'a> = &'a dyn Fn(MonId) -> &'a str;
 
 fn list_monitors(mons: MonSet, name_of: NameLookup<'_>, lang: Lang) -> String {
     if mons.len() > MAX_LISTED_ITEMS {
-        return Phrase::EpisodeManyMonitors.with("n", mons.len() as u64).text(lang);
+        return phrase::EpisodeManyMonitors.with("n", mons.len() as u64).text(lang);
     }
-    lang.list(&mons.iter().map(|mon| Phrase::Mon.with("mon", name_of(mon)).text(lang)).collect::<Vec<_>>())
+    lang.list(&mons.iter().map(|mon| phrase::Mon.with("mon", name_of(mon)).text(lang)).collect::<Vec<_>>())
 }
 
 /// Replaces the end of a long list with a count.
@@ -205,7 +206,7 @@ fn abbreviate(mut items: Vec<String>, max_count: usize, remainder: Phrase, lang:
 }
 
 pub(crate) fn sentence(clause: &str, lang: Lang) -> String {
-    Phrase::AloudSentence.with("what", clause).text(lang)
+    phrase::AloudSentence.with("what", clause).text(lang)
 }
 
 /// Joins sentences. A Chinese period is not followed by a space.

@@ -5,8 +5,9 @@ use monscope_core::player::Player;
 use monscope_core::player::episodes::{Episode, Episodes, RECENT_EPISODES};
 use monscope_core::scenario::Scripted;
 use monscope_core::sim::Action;
-use monscope_core::text::{Lang, LocalizedText, Phrase};
+use monscope_core::text::{Lang, LocalizedText};
 
+use crate::phrase;
 use crate::wording::names::Names;
 
 /// The maximum number of scheduled episodes in the row.
@@ -41,18 +42,18 @@ pub fn episode_chips(episodes: &Episodes, player: &Player, has_notes: bool, lang
     }
     let omits_episodes = episodes.started(player).len() > chips.len();
     if omits_episodes {
-        chips.insert(0, chip(Time::ZERO, ChipKind::Past, Phrase::EpisodeStart.into()));
+        chips.insert(0, chip(Time::ZERO, ChipKind::Past, phrase::EpisodeStart.into()));
     }
 
     for (actions, is_periodic) in episodes.scheduled(player).take(MAX_SCHEDULED) {
         let at = actions[0].at;
         let label = names.actions_label(at, actions, is_periodic);
-        chips.push(chip(at, ChipKind::Scheduled, Phrase::EpisodeChipScheduled.with("episode", label)));
+        chips.push(chip(at, ChipKind::Scheduled, phrase::EpisodeChipScheduled.with("episode", label)));
     }
 
     if has_notes {
         for at in player.steps() {
-            let label = Phrase::EpisodeChipNote.with("at", lang.span_whole(at.since(Time::ZERO)));
+            let label = phrase::EpisodeChipNote.with("at", lang.span_whole(at.since(Time::ZERO)));
             let index = chips.partition_point(|chip| chip.at <= at);
             chips.insert(index, chip(at, ChipKind::Note, label));
         }
@@ -70,7 +71,7 @@ impl Names<'_> {
             return label;
         }
         match self.conclusion_label(conclusion) {
-            Some(result) => Phrase::EpisodeChipResult.with("episode", label).with("result", result),
+            Some(result) => phrase::EpisodeChipResult.with("episode", label).with("result", result),
             None => label,
         }
     }
@@ -82,13 +83,13 @@ impl Names<'_> {
         };
         let mut times = [at, last_at].map(|at| self.lang.span_whole(at.since(Time::ZERO))).to_vec();
         times.dedup();
-        let label = Phrase::EpisodeChip.with("at", times.join("–"));
+        let label = phrase::EpisodeChip.with("at", times.join("–"));
 
         let commands = self.scripted_commands(actions, is_periodic);
         match actions {
-            [] => label.with("actions", Phrase::EpisodeUnpromptedShort),
-            [Scripted { at: Time::ZERO, action: Action::Boot(_), .. }] => Phrase::EpisodeStart.into(),
-            _ if is_periodic => label.with("actions", Phrase::EpisodePeriodicShort.with("actions", commands)),
+            [] => label.with("actions", phrase::EpisodeUnpromptedShort),
+            [Scripted { at: Time::ZERO, action: Action::Boot(_), .. }] => phrase::EpisodeStart.into(),
+            _ if is_periodic => label.with("actions", phrase::EpisodePeriodicShort.with("actions", commands)),
             _ => label.with("actions", commands),
         }
     }

@@ -10,6 +10,7 @@ use monscope_core::text::{LocalizedText, Phrase};
 
 use super::votes::{VoteRow, advantage_phrase, obstruction_phrase};
 use super::{join_sentences, rule_effect};
+use crate::phrase;
 use crate::wording::branch_texts;
 use crate::wording::names::Names;
 
@@ -48,7 +49,7 @@ impl Names<'_> {
         if details.is_empty() {
             sentence
         } else {
-            Phrase::ReactionWithDetails.with("step", sentence).with("details", details)
+            phrase::ReactionWithDetails.with("step", sentence).with("details", details)
         }
     }
 
@@ -79,7 +80,7 @@ impl Names<'_> {
         if reasons.is_empty() || !starts_over {
             return reasons;
         }
-        Phrase::DetailInFailedRound.with("epoch", u64::from(round.epoch)).with("reasons", reasons).text(self.lang)
+        phrase::DetailInFailedRound.with("epoch", u64::from(round.epoch)).with("reasons", reasons).text(self.lang)
     }
 
     pub(super) fn step_caption(&self, step: &Step) -> LocalizedText {
@@ -90,9 +91,9 @@ impl Names<'_> {
     pub(super) fn brief_step_caption(&self, step: &Step) -> LocalizedText {
         let (_, caption) = phrases(step);
         let phrase = match caption {
-            Phrase::CaptionTimedOut => Phrase::BriefTimedOut,
-            Phrase::CaptionProposed => Phrase::BriefProposed,
-            Phrase::CaptionExit => Phrase::BriefExit,
+            phrase::CaptionTimedOut => phrase::BriefTimedOut,
+            phrase::CaptionProposed => phrase::BriefProposed,
+            phrase::CaptionExit => phrase::BriefExit,
             phrase => phrase,
         };
         self.fill_step(phrase, step)
@@ -170,55 +171,55 @@ impl Names<'_> {
     ///
     /// The set is empty if a peon has answered only an earlier `collect`, because Paxos just counts the valid answers.
     fn peons(&self, mons: MonSet) -> String {
-        if mons.is_empty() { self.lang.owned(Phrase::EpisodeSomePeon) } else { self.mons(mons) }
+        if mons.is_empty() { self.lang.owned(phrase::EpisodeSomePeon) } else { self.mons(mons) }
     }
 
     fn remark(&self, remark: Remark) -> LocalizedText {
         match remark {
-            Remark::Likewise(mons) => Phrase::DetailLikewise.with("mons", self.mons(mons)),
+            Remark::Likewise(mons) => phrase::DetailLikewise.with("mons", self.mons(mons)),
             Remark::SlowerRival(other, voters) => {
-                self.with_other(Phrase::DetailSlowerRival, other).with("mons", self.mons(voters))
+                self.with_other(phrase::DetailSlowerRival, other).with("mons", self.mons(voters))
             }
-            Remark::AbandonedRound => Phrase::DetailAbandonedRound.into(),
-            Remark::ScoreDisagreement => Phrase::DetailScoreDisagreement.into(),
+            Remark::AbandonedRound => phrase::DetailAbandonedRound.into(),
+            Remark::ScoreDisagreement => phrase::DetailScoreDisagreement.into(),
             Remark::LaterRounds(other, epoch) => {
-                self.with_other(Phrase::DetailLaterRounds, other).with("epoch", u64::from(epoch))
+                self.with_other(phrase::DetailLaterRounds, other).with("epoch", u64::from(epoch))
             }
-            Remark::DelayedAck(other) => self.with_other(Phrase::DetailDelayedAck, other),
-            Remark::MarkedDown(other) => self.with_other(Phrase::DetailMarkedDown, other),
-            Remark::Reordered => Phrase::DetailReordered.into(),
-            Remark::Backoff => Phrase::DetailBackoff.into(),
+            Remark::DelayedAck(other) => self.with_other(phrase::DetailDelayedAck, other),
+            Remark::MarkedDown(other) => self.with_other(phrase::DetailMarkedDown, other),
+            Remark::Reordered => phrase::DetailReordered.into(),
+            Remark::Backoff => phrase::DetailBackoff.into(),
             Remark::SlowProposal(from, to) => {
-                self.with_other(Phrase::DetailSlowProposal, to).with("peer", self.mon(from))
+                self.with_other(phrase::DetailSlowProposal, to).with("peer", self.mon(from))
             }
-            Remark::ScoresChanged(mons) => Phrase::DetailScoresChanged.with("mons", self.mons(mons)),
+            Remark::ScoresChanged(mons) => phrase::DetailScoresChanged.with("mons", self.mons(mons)),
             Remark::LowerScore(voter, penalty) => self
-                .with_other(Phrase::DetailLowerScore, voter)
+                .with_other(phrase::DetailLowerScore, voter)
                 .with("reason", self.explain_penalty(penalty, MonSet::one(voter))),
-            Remark::WasPaused => Phrase::DetailWasPaused.into(),
-            Remark::InMinority => Phrase::DetailInMinority.into(),
-            Remark::OldMonmap => Phrase::DetailOldMonmap.into(),
-            Remark::SteppedDown(leader) => self.with_other(Phrase::DetailSteppedDown, leader),
+            Remark::WasPaused => phrase::DetailWasPaused.into(),
+            Remark::InMinority => phrase::DetailInMinority.into(),
+            Remark::OldMonmap => phrase::DetailOldMonmap.into(),
+            Remark::SteppedDown(leader) => self.with_other(phrase::DetailSteppedDown, leader),
             Remark::OutrankedEarlier(other, peer) => {
-                self.with_other(Phrase::DetailOutrankedEarlier, other).with("peer", self.mon(peer))
+                self.with_other(phrase::DetailOutrankedEarlier, other).with("peer", self.mon(peer))
             }
             Remark::RaisedEpoch(mons, epoch) => {
-                Phrase::DetailRaisedEpoch.with("mons", self.mons(mons)).with("epoch", u64::from(epoch))
+                phrase::DetailRaisedEpoch.with("mons", self.mons(mons)).with("epoch", u64::from(epoch))
             }
-            Remark::LostVoters(mons) if mons.len() == 1 => Phrase::DetailLostVoter.with("mons", self.mons(mons)),
-            Remark::LostVoters(mons) => Phrase::DetailLostVoters.with("mons", self.mons(mons)),
+            Remark::LostVoters(mons) if mons.len() == 1 => phrase::DetailLostVoter.with("mons", self.mons(mons)),
+            Remark::LostVoters(mons) => phrase::DetailLostVoters.with("mons", self.mons(mons)),
             Remark::ProposedAt(at, epoch, weaker) => {
                 let message = match weaker {
-                    Some(weaker) => self.with_other(Phrase::DetailAnsweredAt, weaker),
-                    None => Phrase::DetailProposedAt.into(),
+                    Some(weaker) => self.with_other(phrase::DetailAnsweredAt, weaker),
+                    None => phrase::DetailProposedAt.into(),
                 };
                 message.with("at", self.lang.span_left(at.since(Time::ZERO))).with("epoch", u64::from(epoch))
             }
-            Remark::EarlierProbe => Phrase::DetailEarlierProbe.into(),
-            Remark::NewMonmap => Phrase::DetailNewMonmap.into(),
-            Remark::Rival(rival) => self.with_other(Phrase::DetailRival, rival),
-            Remark::LeftQuorum(mons) => Phrase::DetailLeftQuorum.with("mons", self.mons(mons)),
-            Remark::MissedEpoch(epoch) => Phrase::DetailMissedEpoch.with("epoch", u64::from(epoch)),
+            Remark::EarlierProbe => phrase::DetailEarlierProbe.into(),
+            Remark::NewMonmap => phrase::DetailNewMonmap.into(),
+            Remark::Rival(rival) => self.with_other(phrase::DetailRival, rival),
+            Remark::LeftQuorum(mons) => phrase::DetailLeftQuorum.with("mons", self.mons(mons)),
+            Remark::MissedEpoch(epoch) => phrase::DetailMissedEpoch.with("epoch", u64::from(epoch)),
             Remark::Peer(peer, status) => self.peer_status(status).with("peer", self.mon(peer)),
         }
     }
@@ -226,22 +227,22 @@ impl Names<'_> {
     fn peer_status(&self, status: PeerStatus) -> LocalizedText {
         match status {
             PeerStatus::Unreachable(obstruction) => {
-                Phrase::DetailUnreachable.with("reason", obstruction_phrase(obstruction))
+                phrase::DetailUnreachable.with("reason", obstruction_phrase(obstruction))
             }
-            PeerStatus::AckCycle(mons) => Phrase::DetailMutualAcks.with("mons", self.mons(mons)),
-            PeerStatus::Follows(other) => self.with_other(Phrase::DetailFollows, other),
-            PeerStatus::Slow(delay) => Phrase::DetailSlow.with("reason", obstruction_phrase(delay)),
-            PeerStatus::Down => Phrase::DetailDown.into(),
-            PeerStatus::Paused => Phrase::DetailPaused.into(),
-            PeerStatus::Exited => Phrase::DetailExited.into(),
-            PeerStatus::Lossy => Phrase::DetailLossy.into(),
-            PeerStatus::Probing => Phrase::DetailProbing.into(),
-            PeerStatus::Candidate(epoch) => Phrase::DetailCandidate.with("epoch", u64::from(epoch)),
-            PeerStatus::WonWithout => Phrase::DetailWonWithout.into(),
-            PeerStatus::VictoryMissing => Phrase::DetailVictoryMissing.into(),
-            PeerStatus::VictoryInFlight => Phrase::DetailVictoryInFlight.into(),
-            PeerStatus::WonEarlier(epoch) => Phrase::DetailWonEarlier.with("epoch", u64::from(epoch)),
-            PeerStatus::AwaitingPaxos(mons) => Phrase::DetailAwaitingPaxos.with("mons", self.peons(mons)),
+            PeerStatus::AckCycle(mons) => phrase::DetailMutualAcks.with("mons", self.mons(mons)),
+            PeerStatus::Follows(other) => self.with_other(phrase::DetailFollows, other),
+            PeerStatus::Slow(delay) => phrase::DetailSlow.with("reason", obstruction_phrase(delay)),
+            PeerStatus::Down => phrase::DetailDown.into(),
+            PeerStatus::Paused => phrase::DetailPaused.into(),
+            PeerStatus::Exited => phrase::DetailExited.into(),
+            PeerStatus::Lossy => phrase::DetailLossy.into(),
+            PeerStatus::Probing => phrase::DetailProbing.into(),
+            PeerStatus::Candidate(epoch) => phrase::DetailCandidate.with("epoch", u64::from(epoch)),
+            PeerStatus::WonWithout => phrase::DetailWonWithout.into(),
+            PeerStatus::VictoryMissing => phrase::DetailVictoryMissing.into(),
+            PeerStatus::VictoryInFlight => phrase::DetailVictoryInFlight.into(),
+            PeerStatus::WonEarlier(epoch) => phrase::DetailWonEarlier.with("epoch", u64::from(epoch)),
+            PeerStatus::AwaitingPaxos(mons) => phrase::DetailAwaitingPaxos.with("mons", self.peons(mons)),
         }
     }
 }
@@ -266,9 +267,9 @@ fn list_phrase(step: &Step, recap: &Recap) -> Phrase {
     let (phrase, _) = phrases(step);
     match phrase {
         // This phrase begins with "That proposal", which only fits the proposal of the previous step.
-        Phrase::ReactionOutsider if recap.proposer != step.peer => Phrase::ReactionOtherOutsider,
-        Phrase::ReactionWon if are_votes_known => Phrase::ReactionWonAfterWait,
-        Phrase::ReactionNoMajority if are_votes_known => Phrase::ReactionRoundTimedOut,
+        phrase::ReactionOutsider if recap.proposer != step.peer => phrase::ReactionOtherOutsider,
+        phrase::ReactionWon if are_votes_known => phrase::ReactionWonAfterWait,
+        phrase::ReactionNoMajority if are_votes_known => phrase::ReactionRoundTimedOut,
         _ => phrase,
     }
 }
@@ -276,42 +277,42 @@ fn list_phrase(step: &Step, recap: &Recap) -> Phrase {
 /// Returns the phrases for the list and for the caption.
 fn phrases(step: &Step) -> (Phrase, Phrase) {
     match step.kind {
-        StepKind::NoEffect(_) => both(Phrase::ReactionNoEffect),
-        StepKind::Undetected(_) => (Phrase::ReactionUndetected, Phrase::CaptionUndetected),
-        StepKind::TimedOutAfterJump { is_early: false } => (Phrase::ReactionLateTimeout, Phrase::CaptionTimedOut),
-        StepKind::TimedOutAfterJump { is_early: true } => (Phrase::ReactionEarlyTimeout, Phrase::CaptionTimedOut),
-        StepKind::TimedOut { timer, .. } => (timeout_phrase(timer), Phrase::CaptionTimedOut),
-        StepKind::Probed(reason) => (probe_phrase(reason), Phrase::CaptionProbed),
-        StepKind::FoundTooFew { .. } => (Phrase::ReactionFoundTooFew, Phrase::CaptionFoundTooFew),
-        StepKind::Proposed(reason @ ProposalReason::Exit) => (proposal_phrase(reason), Phrase::CaptionExit),
-        StepKind::Proposed(reason) => (proposal_phrase(reason), Phrase::CaptionProposed),
-        StepKind::Acked { is_ignored: true, .. } => (Phrase::ReactionAckedInVain, Phrase::CaptionAckedInVain),
-        StepKind::Acked { blocked, .. } if !blocked.is_empty() => both(Phrase::ReactionAckBlocked),
-        StepKind::Acked { strategy: Strategy::Classic, .. } => (Phrase::ReactionAcked, Phrase::CaptionAcked),
-        StepKind::Acked { .. } => (Phrase::ReactionAcked, Phrase::CaptionAckedByRule),
-        StepKind::AckedLate => (Phrase::ReactionAckedLate, Phrase::CaptionDelayed),
-        StepKind::DelayedProposal { quorum_epoch: None } => (Phrase::ReactionDelayed, Phrase::CaptionDelayed),
-        StepKind::DelayedProposal { .. } => (Phrase::ReactionDelayedFromAhead, Phrase::CaptionDelayed),
+        StepKind::NoEffect(_) => both(phrase::ReactionNoEffect),
+        StepKind::Undetected(_) => (phrase::ReactionUndetected, phrase::CaptionUndetected),
+        StepKind::TimedOutAfterJump { is_early: false } => (phrase::ReactionLateTimeout, phrase::CaptionTimedOut),
+        StepKind::TimedOutAfterJump { is_early: true } => (phrase::ReactionEarlyTimeout, phrase::CaptionTimedOut),
+        StepKind::TimedOut { timer, .. } => (timeout_phrase(timer), phrase::CaptionTimedOut),
+        StepKind::Probed(reason) => (probe_phrase(reason), phrase::CaptionProbed),
+        StepKind::FoundTooFew { .. } => (phrase::ReactionFoundTooFew, phrase::CaptionFoundTooFew),
+        StepKind::Proposed(reason @ ProposalReason::Exit) => (proposal_phrase(reason), phrase::CaptionExit),
+        StepKind::Proposed(reason) => (proposal_phrase(reason), phrase::CaptionProposed),
+        StepKind::Acked { is_ignored: true, .. } => (phrase::ReactionAckedInVain, phrase::CaptionAckedInVain),
+        StepKind::Acked { blocked, .. } if !blocked.is_empty() => both(phrase::ReactionAckBlocked),
+        StepKind::Acked { strategy: Strategy::Classic, .. } => (phrase::ReactionAcked, phrase::CaptionAcked),
+        StepKind::Acked { .. } => (phrase::ReactionAcked, phrase::CaptionAckedByRule),
+        StepKind::AckedLate => (phrase::ReactionAckedLate, phrase::CaptionDelayed),
+        StepKind::DelayedProposal { quorum_epoch: None } => (phrase::ReactionDelayed, phrase::CaptionDelayed),
+        StepKind::DelayedProposal { .. } => (phrase::ReactionDelayedFromAhead, phrase::CaptionDelayed),
         StepKind::Waiting { is_round_new, .. } => waiting_phrases(step, is_round_new),
-        StepKind::Folded { rounds: 1, victories: 0, .. } => both(Phrase::ReactionOneFailedRound),
-        StepKind::Folded { rounds: 1, .. } => both(Phrase::ReactionOneWonRound),
-        StepKind::Folded { victories: 0, .. } => both(Phrase::ReactionFailedRounds),
-        StepKind::Folded { .. } => both(Phrase::ReactionMixedRounds),
-        StepKind::AwaitingVictory { .. } => both(Phrase::CaptionAwaitingVictory),
+        StepKind::Folded { rounds: 1, victories: 0, .. } => both(phrase::ReactionOneFailedRound),
+        StepKind::Folded { rounds: 1, .. } => both(phrase::ReactionOneWonRound),
+        StepKind::Folded { victories: 0, .. } => both(phrase::ReactionFailedRounds),
+        StepKind::Folded { .. } => both(phrase::ReactionMixedRounds),
+        StepKind::AwaitingVictory { .. } => both(phrase::CaptionAwaitingVictory),
         StepKind::Won { monmap_size: 1, .. } if step.round.is_some() => {
-            (Phrase::ReactionWonAloneOnTimer, Phrase::CaptionWon)
+            (phrase::ReactionWonAloneOnTimer, phrase::CaptionWon)
         }
-        StepKind::Won { monmap_size: 1, .. } => both(Phrase::ReactionWonAlone),
+        StepKind::Won { monmap_size: 1, .. } => both(phrase::ReactionWonAlone),
         StepKind::Won { quorum, monmap_size, contest, is_immediate } => match contest {
-            Contest::Rival(_) => (Phrase::ReactionWonToo, Phrase::CaptionWonToo),
-            Contest::Outdated(_) => (Phrase::ReactionWonLate, Phrase::CaptionWonLate),
-            Contest::Uncontested if quorum.len() == monmap_size => (Phrase::ReactionWonUnanimously, Phrase::CaptionWon),
-            Contest::Uncontested if is_immediate => (Phrase::ReactionWonEarly, Phrase::CaptionWon),
-            Contest::Uncontested => (Phrase::ReactionWon, Phrase::CaptionWon),
+            Contest::Rival(_) => (phrase::ReactionWonToo, phrase::CaptionWonToo),
+            Contest::Outdated(_) => (phrase::ReactionWonLate, phrase::CaptionWonLate),
+            Contest::Uncontested if quorum.len() == monmap_size => (phrase::ReactionWonUnanimously, phrase::CaptionWon),
+            Contest::Uncontested if is_immediate => (phrase::ReactionWonEarly, phrase::CaptionWon),
+            Contest::Uncontested => (phrase::ReactionWon, phrase::CaptionWon),
         },
-        StepKind::Recovering => both(Phrase::CaptionRecovering),
-        StepKind::Committing => both(Phrase::CaptionCommitting),
-        StepKind::Decided(Decision::Abort(_)) => (Phrase::ReactionAssertion, Phrase::ReactionAbort),
+        StepKind::Recovering => both(phrase::CaptionRecovering),
+        StepKind::Committing => both(phrase::CaptionCommitting),
+        StepKind::Decided(Decision::Abort(_)) => (phrase::ReactionAssertion, phrase::ReactionAbort),
         StepKind::Decided(decision) => both(decision_phrase(decision)),
     }
 }
@@ -321,21 +322,21 @@ fn waiting_phrases(step: &Step, is_round_new: bool) -> (Phrase, Phrase) {
     let round = step.round.as_ref();
     let has_every_vote = round.is_some_and(|round| round.votes.len() == round.voters().len());
     if has_every_vote {
-        return both(Phrase::ReactionAwaitingTimer);
+        return both(phrase::ReactionAwaitingTimer);
     }
 
     // The phrases with `ImageOptions` say which round they mean, for a reader who has not just seen it begin.
     let must_name_round = is_round_new || round.is_some_and(|round| step.at.since(round.start) > MAX_NEW_ROUND_AGE);
     let has_enough_votes = round.is_some_and(|round| round.voters().len() >= round.needed);
     if !has_enough_votes {
-        let phrase = if must_name_round { Phrase::ReactionStillTooFewVotes } else { Phrase::ReactionTooFewVotes };
-        return (phrase, Phrase::CaptionTooFewVotes);
+        let phrase = if must_name_round { phrase::ReactionStillTooFewVotes } else { phrase::ReactionTooFewVotes };
+        return (phrase, phrase::CaptionTooFewVotes);
     }
 
     // While the majority rule is off, a minority of the votes is enough.
     let has_majority = round.is_some_and(|round| round.voters().len() > round.monmap_size / 2);
-    let phrase = if must_name_round { Phrase::ReactionStillAwaitingVotes } else { Phrase::ReactionAwaitingVotes };
-    let caption = if has_majority { Phrase::CaptionAwaitingVotes } else { Phrase::CaptionAwaitingMore };
+    let phrase = if must_name_round { phrase::ReactionStillAwaitingVotes } else { phrase::ReactionAwaitingVotes };
+    let caption = if has_majority { phrase::CaptionAwaitingVotes } else { phrase::CaptionAwaitingMore };
     (phrase, caption)
 }
 
@@ -346,21 +347,21 @@ fn rule_behind(sentence: Phrase, step: &Step, rules_off: RulesOff) -> Option<Loc
         step.remarks.iter().any(|remark| matches!(remark, Remark::Peer(_, PeerStatus::VictoryInFlight)));
 
     match (sentence, step.kind) {
-        (Phrase::ReactionAcked, StepKind::Acked { strategy, .. }) => Some(LocalizedText::from(match strategy {
-            Strategy::Classic => Phrase::ReactionAckedByRank,
-            Strategy::Disallow => Phrase::ReactionAckedByAllowedRank,
-            Strategy::Connectivity => Phrase::ReactionAckedByScore,
+        (phrase::ReactionAcked, StepKind::Acked { strategy, .. }) => Some(LocalizedText::from(match strategy {
+            Strategy::Classic => phrase::ReactionAckedByRank,
+            Strategy::Disallow => phrase::ReactionAckedByAllowedRank,
+            Strategy::Connectivity => phrase::ReactionAckedByScore,
         })),
         (
-            Phrase::ReactionAwaitingVotes
-            | Phrase::ReactionStillAwaitingVotes
-            | Phrase::ReactionWon
-            | Phrase::ReactionWonAfterWait,
+            phrase::ReactionAwaitingVotes
+            | phrase::ReactionStillAwaitingVotes
+            | phrase::ReactionWon
+            | phrase::ReactionWonAfterWait,
             _,
-        ) => if_off(ElectionRule::Majority).or_else(|| Some(Phrase::VoteUnanimous.into())),
-        (Phrase::ReactionWonEarly, _) => if_off(ElectionRule::WaitForAll),
-        (Phrase::ReactionNoVictoryFrom, _) if is_victory_near => if_off(ElectionRule::VoterGrace),
-        (Phrase::ReactionIgnoreOutsider, _) => if_off(ElectionRule::AdmitOutsider),
+        ) => if_off(ElectionRule::Majority).or_else(|| Some(phrase::VoteUnanimous.into())),
+        (phrase::ReactionWonEarly, _) => if_off(ElectionRule::WaitForAll),
+        (phrase::ReactionNoVictoryFrom, _) if is_victory_near => if_off(ElectionRule::VoterGrace),
+        (phrase::ReactionIgnoreOutsider, _) => if_off(ElectionRule::AdmitOutsider),
         _ => None,
     }
 }
@@ -371,69 +372,69 @@ const fn both(phrase: Phrase) -> (Phrase, Phrase) {
 
 const fn timeout_phrase(timer: Timer) -> Phrase {
     match timer {
-        Timer::LeaseTimeout => Phrase::ReactionLeaseTimeout,
-        Timer::LeaseAck => Phrase::ReactionLeaseAckTimeout,
-        Timer::Sync => Phrase::ReactionSyncTimeout,
-        _ => Phrase::ReactionPaxosTimeout,
+        Timer::LeaseTimeout => phrase::ReactionLeaseTimeout,
+        Timer::LeaseAck => phrase::ReactionLeaseAckTimeout,
+        Timer::Sync => phrase::ReactionSyncTimeout,
+        _ => phrase::ReactionPaxosTimeout,
     }
 }
 
 const fn probe_phrase(reason: ProbeReason) -> Phrase {
     match reason {
-        ProbeReason::Started => Phrase::ReactionStarted,
-        ProbeReason::NewMonmap => Phrase::ReactionNewMonmap,
-        ProbeReason::Synchronized => Phrase::ReactionSynchronized,
-        ProbeReason::Retry => Phrase::ReactionProbedAgain,
-        ProbeReason::NeverJoined => Phrase::ReactionNeverJoined,
-        ProbeReason::MissedVictory => Phrase::ReactionMissedVictory,
-        ProbeReason::PaxosGap => Phrase::ReactionPaxosGap,
-        ProbeReason::Unknown => Phrase::ReactionProbed,
+        ProbeReason::Started => phrase::ReactionStarted,
+        ProbeReason::NewMonmap => phrase::ReactionNewMonmap,
+        ProbeReason::Synchronized => phrase::ReactionSynchronized,
+        ProbeReason::Retry => phrase::ReactionProbedAgain,
+        ProbeReason::NeverJoined => phrase::ReactionNeverJoined,
+        ProbeReason::MissedVictory => phrase::ReactionMissedVictory,
+        ProbeReason::PaxosGap => phrase::ReactionPaxosGap,
+        ProbeReason::Unknown => phrase::ReactionProbed,
     }
 }
 
 const fn proposal_phrase(reason: ProposalReason) -> Phrase {
     match reason {
-        ProposalReason::Exit => Phrase::ReactionExit,
-        ProposalReason::Enter => Phrase::ReactionEnter,
-        ProposalReason::FoundMajority => Phrase::ReactionFoundMajority,
-        ProposalReason::FoundPeer => Phrase::ReactionFoundPeer,
-        ProposalReason::FoundNoPeer => Phrase::ReactionFoundNoPeer,
-        ProposalReason::FoundQuorum => Phrase::ReactionFoundQuorum,
-        ProposalReason::FoundOwnQuorum => Phrase::ReactionFoundOwnQuorum,
-        ProposalReason::NewerAck => Phrase::ReactionNewerAck,
-        ProposalReason::ChangedScores => Phrase::ReactionChangedScores,
-        ProposalReason::Outranks(Advantage::Eligibility) => Phrase::ReactionOnlyEligible,
-        ProposalReason::Outranks(Advantage::Rank) => Phrase::ReactionLowerRank,
-        ProposalReason::Outranks(_) => Phrase::ReactionBetterCandidate,
-        ProposalReason::Outsider => Phrase::ReactionOutsider,
-        ProposalReason::NoVictory(Some(_)) => Phrase::ReactionNoVictoryFrom,
-        ProposalReason::NoVictory(None) => Phrase::ReactionNoVictory,
-        ProposalReason::NoMajority => Phrase::ReactionNoMajority,
-        ProposalReason::UnexpectedVictory => Phrase::ReactionUnexpectedVictory,
-        ProposalReason::WeakerWinner => Phrase::ReactionWeakerWinner,
-        ProposalReason::NewMonmap | ProposalReason::Unknown => Phrase::ReactionProposed,
+        ProposalReason::Exit => phrase::ReactionExit,
+        ProposalReason::Enter => phrase::ReactionEnter,
+        ProposalReason::FoundMajority => phrase::ReactionFoundMajority,
+        ProposalReason::FoundPeer => phrase::ReactionFoundPeer,
+        ProposalReason::FoundNoPeer => phrase::ReactionFoundNoPeer,
+        ProposalReason::FoundQuorum => phrase::ReactionFoundQuorum,
+        ProposalReason::FoundOwnQuorum => phrase::ReactionFoundOwnQuorum,
+        ProposalReason::NewerAck => phrase::ReactionNewerAck,
+        ProposalReason::ChangedScores => phrase::ReactionChangedScores,
+        ProposalReason::Outranks(Advantage::Eligibility) => phrase::ReactionOnlyEligible,
+        ProposalReason::Outranks(Advantage::Rank) => phrase::ReactionLowerRank,
+        ProposalReason::Outranks(_) => phrase::ReactionBetterCandidate,
+        ProposalReason::Outsider => phrase::ReactionOutsider,
+        ProposalReason::NoVictory(Some(_)) => phrase::ReactionNoVictoryFrom,
+        ProposalReason::NoVictory(None) => phrase::ReactionNoVictory,
+        ProposalReason::NoMajority => phrase::ReactionNoMajority,
+        ProposalReason::UnexpectedVictory => phrase::ReactionUnexpectedVictory,
+        ProposalReason::WeakerWinner => phrase::ReactionWeakerWinner,
+        ProposalReason::NewMonmap | ProposalReason::Unknown => phrase::ReactionProposed,
     }
 }
 
 const fn decision_phrase(decision: Decision) -> Phrase {
     match decision {
-        Decision::Synchronize => Phrase::ReactionSynchronize,
-        Decision::AskToJoin => Phrase::ReactionAskToJoin,
-        Decision::ExitAfterNak => Phrase::ReactionExitAfterNak,
-        Decision::ExitAfterRemoval => Phrase::ReactionExitAfterRemoval,
-        Decision::Abort(_) => Phrase::ReactionAbort,
-        Decision::RejectOldPeer => Phrase::ReactionRejectOldPeer,
-        Decision::IgnoreOtherCluster => Phrase::ReactionIgnoreOtherCluster,
-        Decision::IgnoreMarkedDown => Phrase::ReactionIgnoreMarkedDown,
-        Decision::IgnoreByScore => Phrase::ReactionIgnoreByScore,
-        Decision::IgnoreOutsider => Phrase::ReactionIgnoreOutsider,
-        Decision::CommitConflict(_) => Phrase::ReactionCommitConflict,
-        Decision::QueueRequest => Phrase::ReactionQueueRequest,
-        Decision::RejectRequest(_) => Phrase::ReactionRejectRequest,
-        Decision::CommitUpdate => Phrase::ReactionCommitUpdate,
-        Decision::CommitMonmap => Phrase::ReactionCommitMonmap,
-        Decision::ProposeUncommitted => Phrase::ReactionProposeUncommitted,
-        Decision::MarkSiteDown(_) => Phrase::ReactionMarkSiteDown,
-        Decision::MarkSiteUp => Phrase::ReactionMarkSiteUp,
+        Decision::Synchronize => phrase::ReactionSynchronize,
+        Decision::AskToJoin => phrase::ReactionAskToJoin,
+        Decision::ExitAfterNak => phrase::ReactionExitAfterNak,
+        Decision::ExitAfterRemoval => phrase::ReactionExitAfterRemoval,
+        Decision::Abort(_) => phrase::ReactionAbort,
+        Decision::RejectOldPeer => phrase::ReactionRejectOldPeer,
+        Decision::IgnoreOtherCluster => phrase::ReactionIgnoreOtherCluster,
+        Decision::IgnoreMarkedDown => phrase::ReactionIgnoreMarkedDown,
+        Decision::IgnoreByScore => phrase::ReactionIgnoreByScore,
+        Decision::IgnoreOutsider => phrase::ReactionIgnoreOutsider,
+        Decision::CommitConflict(_) => phrase::ReactionCommitConflict,
+        Decision::QueueRequest => phrase::ReactionQueueRequest,
+        Decision::RejectRequest(_) => phrase::ReactionRejectRequest,
+        Decision::CommitUpdate => phrase::ReactionCommitUpdate,
+        Decision::CommitMonmap => phrase::ReactionCommitMonmap,
+        Decision::ProposeUncommitted => phrase::ReactionProposeUncommitted,
+        Decision::MarkSiteDown(_) => phrase::ReactionMarkSiteDown,
+        Decision::MarkSiteUp => phrase::ReactionMarkSiteUp,
     }
 }

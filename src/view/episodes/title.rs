@@ -5,9 +5,10 @@ use monscope_core::player::Player;
 use monscope_core::player::episodes::{Episode, Episodes};
 use monscope_core::scenario::Scripted;
 use monscope_core::sim::Action;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::{MAX_LISTED_ITEMS, abbreviate, capitalize};
+use crate::phrase;
 use crate::wording::action_text::{ActionForm, describe_action};
 use crate::wording::names::{Names, name};
 
@@ -21,7 +22,7 @@ impl Names<'_> {
     pub(super) fn episode_title(&self, episode: &Episode<'_>) -> String {
         let lang = self.lang;
         if episode.is_periodic {
-            return Phrase::EpisodePeriodic.with("actions", self.scripted_commands(episode.actions, true)).text(lang);
+            return phrase::EpisodePeriodic.with("actions", self.scripted_commands(episode.actions, true)).text(lang);
         }
 
         let mut entries = episode.actions.to_vec();
@@ -31,7 +32,7 @@ impl Names<'_> {
         });
 
         let clauses = entries.iter().map(|entry| self.title_clause(entry, episode.start)).collect();
-        let title = self.join(clauses).unwrap_or_else(|| lang.owned(Phrase::EpisodeUnprompted));
+        let title = self.join(clauses).unwrap_or_else(|| lang.owned(phrase::EpisodeUnprompted));
         capitalize(title, lang)
     }
 
@@ -42,7 +43,7 @@ impl Names<'_> {
         }
 
         let at = self.lang.span_whole(entry.at.since(Time::ZERO));
-        Phrase::EpisodeLaterAction.with("action", clause).with("at", at).text(self.lang)
+        phrase::EpisodeLaterAction.with("action", clause).with("at", at).text(self.lang)
     }
 
     /// Lists actions as commands. Periodic actions are listed once each.
@@ -65,8 +66,8 @@ impl Names<'_> {
 
     /// Joins actions with semicolons, because each can contain a list of monitors.
     fn join(&self, actions: Vec<String>) -> Option<String> {
-        let join = |first, second| Phrase::EpisodeActions.with("first", first).with("second", second).text(self.lang);
-        abbreviate(actions, MAX_LISTED_ITEMS, Phrase::EpisodeMore, self.lang).into_iter().reduce(join)
+        let join = |first, second| phrase::EpisodeActions.with("first", first).with("second", second).text(self.lang);
+        abbreviate(actions, MAX_LISTED_ITEMS, phrase::EpisodeMore, self.lang).into_iter().reduce(join)
     }
 }
 
@@ -77,8 +78,8 @@ pub fn repair_label(episodes: &Episodes, player: &Player, lang: Lang) -> Option<
 
     let names = Names { player, lang };
     let commands = actions.iter().map(|action| match action {
-        Action::Loss { .. } => lang.owned(Phrase::EpisodeStopLoss),
-        Action::Latency { .. } => Phrase::EpisodeSet.with("setting", names.command(action)).text(lang),
+        Action::Loss { .. } => lang.owned(phrase::EpisodeStopLoss),
+        Action::Latency { .. } => phrase::EpisodeSet.with("setting", names.command(action)).text(lang),
         _ => names.command(action),
     });
     names.join(commands.collect()).map(|label| capitalize(label, lang))

@@ -8,6 +8,7 @@ use monscope_core::text::{Lang, LocalizedText, Phrase};
 
 use super::join_sentences;
 use super::steps::Recap;
+use crate::phrase;
 use crate::wording::names::{Names, name};
 
 /// The monitors whose votes had the same result.
@@ -44,7 +45,7 @@ pub fn vote_rows(round: &Round, player: &Player, lang: Lang) -> Vec<VoteRow> {
 /// Returns a heading for the rows.
 pub fn round_title(round: &Round, player: &Player, lang: Lang) -> String {
     let candidate = Names { player, lang }.mon(round.candidate);
-    Phrase::VotesTitle.with("mon", candidate).with("epoch", u64::from(round.epoch)).text(lang)
+    phrase::VotesTitle.with("mon", candidate).with("epoch", u64::from(round.epoch)).text(lang)
 }
 
 impl Names<'_> {
@@ -84,7 +85,7 @@ impl Names<'_> {
             names: mons.iter().map(|mon| name(self.player, mon).to_owned()).collect(),
             result,
             event,
-            sentence: Phrase::VoteSentence.with("mons", self.mons(mons)).with("result", &predicate).text(lang),
+            sentence: phrase::VoteSentence.with("mons", self.mons(mons)).with("result", &predicate).text(lang),
             predicate,
         }
     }
@@ -92,31 +93,31 @@ impl Names<'_> {
     fn vote_predicate(&self, result: VoteResult, count: usize) -> LocalizedText {
         let by_count = |one, many| if count == 1 { one } else { many };
         LocalizedText::from(match result {
-            VoteResult::Counted => Phrase::VoteCounted,
-            VoteResult::Down => by_count(Phrase::VoteDownOne, Phrase::VoteDown),
-            VoteResult::Paused => by_count(Phrase::VotePausedOne, Phrase::VotePaused),
-            VoteResult::Exited => Phrase::VoteExited,
-            VoteResult::WasDown => Phrase::VoteWasDown,
-            VoteResult::HadExited => Phrase::VoteHadExited,
-            VoteResult::Probing => by_count(Phrase::VoteProbingOne, Phrase::VoteProbing),
-            VoteResult::Synchronizing => Phrase::VoteSynchronizing,
+            VoteResult::Counted => phrase::VoteCounted,
+            VoteResult::Down => by_count(phrase::VoteDownOne, phrase::VoteDown),
+            VoteResult::Paused => by_count(phrase::VotePausedOne, phrase::VotePaused),
+            VoteResult::Exited => phrase::VoteExited,
+            VoteResult::WasDown => phrase::VoteWasDown,
+            VoteResult::HadExited => phrase::VoteHadExited,
+            VoteResult::Probing => by_count(phrase::VoteProbingOne, phrase::VoteProbing),
+            VoteResult::Synchronizing => phrase::VoteSynchronizing,
             VoteResult::Undelivered(kind, obstruction) => {
-                let phrase = if kind == Kind::Ack { Phrase::VoteNoAck } else { Phrase::VoteNoProposal };
+                let phrase = if kind == Kind::Ack { phrase::VoteNoAck } else { phrase::VoteNoProposal };
                 return phrase.with("reason", obstruction_phrase(obstruction));
             }
-            VoteResult::AckIgnored => Phrase::VoteAckIgnored,
-            VoteResult::NewerEpoch(epoch) => return Phrase::VoteNewerEpoch.with("epoch", u64::from(epoch)),
-            VoteResult::CalledElection(epoch) => return Phrase::VoteCalledElection.with("epoch", u64::from(epoch)),
+            VoteResult::AckIgnored => phrase::VoteAckIgnored,
+            VoteResult::NewerEpoch(epoch) => return phrase::VoteNewerEpoch.with("epoch", u64::from(epoch)),
+            VoteResult::CalledElection(epoch) => return phrase::VoteCalledElection.with("epoch", u64::from(epoch)),
             VoteResult::Outranks(advantage) => {
-                return Phrase::VoteOutranks.with("advantage", advantage_phrase(advantage));
+                return phrase::VoteOutranks.with("advantage", advantage_phrase(advantage));
             }
-            VoteResult::VotedFor(other) => return self.with_other(Phrase::VoteForOther, other),
-            VoteResult::Disallowed => Phrase::VoteDisallowed,
-            VoteResult::IgnoredByScore => Phrase::VoteIgnoredByScore,
-            VoteResult::MarkedDown => Phrase::VoteMarkedDown,
-            VoteResult::MissingFeature => Phrase::VoteMissingFeature,
-            VoteResult::OtherMonmap => Phrase::VoteOtherMonmap,
-            VoteResult::Unauthorized => Phrase::VoteUnauthorized,
+            VoteResult::VotedFor(other) => return self.with_other(phrase::VoteForOther, other),
+            VoteResult::Disallowed => phrase::VoteDisallowed,
+            VoteResult::IgnoredByScore => phrase::VoteIgnoredByScore,
+            VoteResult::MarkedDown => phrase::VoteMarkedDown,
+            VoteResult::MissingFeature => phrase::VoteMissingFeature,
+            VoteResult::OtherMonmap => phrase::VoteOtherMonmap,
+            VoteResult::Unauthorized => phrase::VoteUnauthorized,
         })
     }
 
@@ -131,34 +132,34 @@ fn rule_behind(result: VoteResult, round: &Round) -> Option<Phrase> {
 
     let has_other_voters = || round.voters().len() > 1;
     match result {
-        WasDown | HadExited | Probing | Synchronizing => Some(Phrase::VoteProposedOnce),
-        Outranks(Advantage::Score) if has_other_voters() => Some(Phrase::VoteOwnScores),
-        IgnoredByScore if has_other_voters() => Some(Phrase::VoteOnlyPeonsIgnore),
-        Exited => Some(Phrase::VoteExitedAnswersProbes),
-        VotedFor(other) if round.uses_scores && round.voters().contains(other) => Some(Phrase::VoteOwnScores),
+        WasDown | HadExited | Probing | Synchronizing => Some(phrase::VoteProposedOnce),
+        Outranks(Advantage::Score) if has_other_voters() => Some(phrase::VoteOwnScores),
+        IgnoredByScore if has_other_voters() => Some(phrase::VoteOnlyPeonsIgnore),
+        Exited => Some(phrase::VoteExitedAnswersProbes),
+        VotedFor(other) if round.uses_scores && round.voters().contains(other) => Some(phrase::VoteOwnScores),
         _ => None,
     }
 }
 
 pub(super) const fn obstruction_phrase(obstruction: Obstruction) -> Phrase {
     match obstruction {
-        Obstruction::InFlight => Phrase::ObstructionInFlight,
-        Obstruction::SlowLink => Phrase::ObstructionSlowLink,
-        Obstruction::Retransmitting => Phrase::ObstructionRetransmitting,
-        Obstruction::Delayed => Phrase::ObstructionDelayed,
-        Obstruction::Cut => Phrase::ObstructionCut,
-        Obstruction::Reconnecting => Phrase::ObstructionReconnecting,
-        Obstruction::Filtered => Phrase::ObstructionFiltered,
-        Obstruction::Dropped => Phrase::ObstructionDropped,
-        Obstruction::Lost => Phrase::ObstructionLost,
-        Obstruction::SessionClosed => Phrase::ObstructionSessionClosed,
+        Obstruction::InFlight => phrase::ObstructionInFlight,
+        Obstruction::SlowLink => phrase::ObstructionSlowLink,
+        Obstruction::Retransmitting => phrase::ObstructionRetransmitting,
+        Obstruction::Delayed => phrase::ObstructionDelayed,
+        Obstruction::Cut => phrase::ObstructionCut,
+        Obstruction::Reconnecting => phrase::ObstructionReconnecting,
+        Obstruction::Filtered => phrase::ObstructionFiltered,
+        Obstruction::Dropped => phrase::ObstructionDropped,
+        Obstruction::Lost => phrase::ObstructionLost,
+        Obstruction::SessionClosed => phrase::ObstructionSessionClosed,
     }
 }
 
 pub(super) const fn advantage_phrase(advantage: Advantage) -> Phrase {
     match advantage {
-        Advantage::Rank | Advantage::Eligibility => Phrase::AdvantageRank,
-        Advantage::Score => Phrase::AdvantageScore,
-        Advantage::RankAtEqualScore => Phrase::AdvantageRankAtEqualScore,
+        Advantage::Rank | Advantage::Eligibility => phrase::AdvantageRank,
+        Advantage::Score => phrase::AdvantageScore,
+        Advantage::RankAtEqualScore => phrase::AdvantageRankAtEqualScore,
     }
 }

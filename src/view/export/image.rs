@@ -4,11 +4,12 @@ use monscope_core::mon::{RulesOff, Time};
 use monscope_core::player::Player;
 use monscope_core::player::phases::Phases;
 use monscope_core::scenario::{Scenario, rules_off_notice};
-use monscope_core::text::{Lang, Line, LocalizedText, Phrase};
+use monscope_core::text::{Lang, Line, LocalizedText};
 
 use crate::draw::text_width::{fitted_text, text_width, truncated, wrapped};
 use crate::draw::{Anchor, Form, Pen, Picture, Shape, TextStyle, glyph, svg, unit_vector};
 use crate::episodes::captions;
+use crate::phrase;
 use crate::source::Source;
 use crate::stage::display::{MonitorStyle, StagePicture};
 use crate::stage::headline::stage_verdict;
@@ -289,7 +290,7 @@ pub fn rules_notice(rules_off: RulesOff, width: f32, text_scale: f32, lang: Lang
     let notice = draw(rules_off_notice(rules_off)?);
     let count = rules_off.iter().count() as u64;
     let fits = count == 1 || text_bounds(&notice, text_scale).right <= width;
-    Some(if fits { notice } else { draw(Phrase::RulesOffCount.with("count", count)) })
+    Some(if fits { notice } else { draw(phrase::RulesOffCount.with("count", count)) })
 }
 
 /// Returns the bounding box of a text shape.

@@ -5,11 +5,12 @@ use monscope_core::scenario::format::{read, text};
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::scenario::{Scenario, read_change};
 use monscope_core::sim::{Action, MonSpec};
-use monscope_core::text::{Lang, LocalizedText, Phrase};
+use monscope_core::text::{Lang, LocalizedText};
 
 use super::clicks::has_wildcard;
 use super::spec::attribute_error;
 use crate::episodes::capitalize;
+use crate::phrase;
 use crate::wording::action_text::{self, ActionForm};
 
 /// How many words of an invalid action are searched for the start of a second action.
@@ -55,7 +56,7 @@ pub(super) fn parse_actions(
     let mut actions = Vec::new();
     for action in split_list(actions_text) {
         if has_wildcard(&action) {
-            return Err(attribute_error(attribute_name, Phrase::ClickInLink));
+            return Err(attribute_error(attribute_name, phrase::ClickInLink));
         }
         actions.extend(parse_action(&action, scenario).map_err(|message| attribute_error(attribute_name, message))?);
     }
@@ -70,7 +71,7 @@ pub(super) fn parse_action(text: &str, scenario: &Scenario) -> Result<Option<Act
 /// Returns the most helpful message for an action that the parser has rejected with `error`.
 fn explain_error(error: &DocError, action: &str, scenario: &Scenario) -> LocalizedText {
     if lacks_separator(action) {
-        return Phrase::FigureNoSeparator.into();
+        return phrase::FigureNoSeparator.into();
     }
     // A monitor may be unknown because it could not be added.
     if let Err(cause) = monitors_after(action, scenario) {

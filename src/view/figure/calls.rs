@@ -8,10 +8,11 @@ use monscope_core::scenario::links::page_options::parse_monitor;
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::scenario::{By, Scenario};
 use monscope_core::sim::{Event, EventId};
-use monscope_core::text::{Lang, Line, LocalizedText, Phrase};
+use monscope_core::text::{Lang, Line, LocalizedText};
 
 use super::spec::attribute_error;
 use crate::panels::code::{CodeFunction, DecisionCode, Listings, function_name};
+use crate::phrase;
 use crate::wording::note;
 
 /// Limits the search for a function, because each decision has to be simulated again.
@@ -80,13 +81,13 @@ pub(super) fn parse_function(attribute: &str, text: &str, edition: Edition) -> R
         return Ok(known_name);
     }
 
-    let error = DocError::unknown(Position::NOWHERE, Phrase::FigureFunction, name, &known_names);
-    if error.message.contains(Phrase::DocUnknownNear) {
+    let error = DocError::unknown(Position::NOWHERE, phrase::FigureFunction, name, &known_names);
+    if error.message.contains(phrase::DocUnknownNear) {
         return Err(error.with_path(attribute.to_owned()));
     }
     // An author reads Ceph's source, which has many more functions, so even a long list helps.
     let message =
-        Phrase::FigureKnownFunctions.with("error", error.message.clone()).with("known", known_names.join(", "));
+        phrase::FigureKnownFunctions.with("error", error.message.clone()).with("known", known_names.join(", "));
     Err(attribute_error(attribute, message))
 }
 
@@ -106,7 +107,7 @@ pub(super) fn check_class(attribute: &str, text: &str, edition: Edition) -> Opti
     if written_class == class || (is_election_class(written_class) && is_election_class(class)) {
         return None;
     }
-    let message = Phrase::FigureOtherClass.with("written", [written_class, "::", name].concat());
+    let message = phrase::FigureOtherClass.with("written", [written_class, "::", name].concat());
     Some(attribute_error(attribute, message.with("function", [class, "::", name].concat())))
 }
 
@@ -205,18 +206,18 @@ impl CallTarget {
         let callers = other_mons.filter(|mon| Self { mon: *mon, ..self }.find(player, start).is_some());
         let caller_names: Vec<String> = callers.map(|mon| full_name(player, mon)).collect();
         let callers_text: LocalizedText = if caller_names.is_empty() {
-            Phrase::FigureNoCallers.into()
+            phrase::FigureNoCallers.into()
         } else {
-            Phrase::FigureCallers.with("mons", caller_names.join(", "))
+            phrase::FigureCallers.with("mons", caller_names.join(", "))
         };
 
-        let mut message = Phrase::FigureNoNextCall
+        let mut message = phrase::FigureNoNextCall
             .with("mon", full_name(player, self.mon))
             .with("function", self.function)
             .with("time", rounded_seconds(at))
             .with("callers", callers_text);
         if let Some(call) = passed_call {
-            message = Phrase::FigureCallPassed.with("error", message).with("time", rounded_seconds(call.decision.at));
+            message = phrase::FigureCallPassed.with("error", message).with("time", rounded_seconds(call.decision.at));
         }
         attribute_error("data-play", message)
     }
@@ -230,7 +231,7 @@ impl FunctionCall {
 
     /// Names the monitor, the function and the time.
     pub(super) fn summary(&self, player: &Player, lang: Lang) -> Line {
-        let text = Phrase::FigureCall
+        let text = phrase::FigureCall
             .with("mon", full_name(player, self.target.mon))
             .with("function", self.target.function)
             .with("time", rounded_seconds(self.decision.at));

@@ -12,7 +12,7 @@ use monscope_core::scenario::mistakes::{has_expectation, has_joined_lines};
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::scenario::{Scenario, parse};
 use monscope_core::sim::Action;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::calls::{CallTarget, check_class};
 use super::clip::Clip;
@@ -23,6 +23,7 @@ use super::mistakes::{check_controls, offered_actions};
 use super::planner::{Plan, Planner};
 use super::spec::{FigureSpec, attribute_error, without_secrets};
 use super::subject::{Subject, link_ends};
+use crate::phrase;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FindingKind {
@@ -97,7 +98,7 @@ pub fn check_figure(
     // Without `steps`, a link plays the reader's run, in which a button may have caused the phase or the call.
     let follows_buttons = !spec.has_steps && (!spec.actions.is_empty() || !spec.clicks.is_empty());
     let lacks_target = |error: &DocError| {
-        error.message.contains(Phrase::FigureNoPhase) || error.message.contains(Phrase::FigureNoNextCall)
+        error.message.contains(phrase::FigureNoPhase) || error.message.contains(phrase::FigureNoNextCall)
     };
     for (index, link) in links.iter().enumerate() {
         // A claim is tested only if its link plays.
@@ -121,7 +122,7 @@ fn check_code(
 ) -> Option<Finding> {
     let Some(code) = spec.code() else {
         let name = ["mon", "function"].into_iter().find(|name| get_attribute(name).is_some())?;
-        let error = attribute_error(name, Phrase::FigureNeedsCode);
+        let error = attribute_error(name, phrase::FigureNeedsCode);
         return Some(Finding::about_figure(FindingKind::Invalid, error));
     };
 
@@ -147,7 +148,7 @@ fn check_call_is_shown(
         if ends.any(has_call) {
             return None;
         }
-        let error = attribute_error("function", Phrase::FigureNoStepCall);
+        let error = attribute_error("function", phrase::FigureNoStepCall);
         return Some(Finding::about_figure(FindingKind::Warning, error));
     }
 
@@ -160,7 +161,7 @@ fn check_call_is_shown(
 
     // The figure still shows the function's listing, which may be all that its author wants.
     let kind = if spec.has_steps { FindingKind::Warning } else { FindingKind::ProbableMistake };
-    Some(Finding::about_figure(kind, attribute_error("function", Phrase::FigureNoCall)))
+    Some(Finding::about_figure(kind, attribute_error("function", phrase::FigureNoCall)))
 }
 
 /// Reports the first note that no link shows, in a figure whose events all come from its links.
@@ -183,7 +184,7 @@ fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> O
     }
 
     let first_hidden_at = hidden_times.first()?;
-    let phrase = if spec.has_steps { Phrase::FigureNoteSkipped } else { Phrase::FigureNoteNeedsSteps };
+    let phrase = if spec.has_steps { phrase::FigureNoteSkipped } else { phrase::FigureNoteNeedsSteps };
     let message = phrase.with("time", seconds(first_hidden_at.since(Time::ZERO)));
     Some(Finding::about_figure(FindingKind::Invalid, DocError::new(Position::NOWHERE, message)))
 }
@@ -201,16 +202,16 @@ fn check_link(
     let link = attributes.parse(&spec.scenario)?;
     if !attributes.is_step() {
         if !link.claims.is_empty() {
-            return Err(attribute_error("data-expect", Phrase::FigureClaimWithoutStep));
+            return Err(attribute_error("data-expect", phrase::FigureClaimWithoutStep));
         }
         return Ok(None);
     }
 
     if !spec.has_steps {
         if link.resets {
-            add_finding(FindingKind::Invalid, attribute_error("data-reset", Phrase::FigureNeedsSteps));
+            add_finding(FindingKind::Invalid, attribute_error("data-reset", phrase::FigureNeedsSteps));
         } else if !link.claims.is_empty() {
-            add_finding(FindingKind::ProbableMistake, attribute_error("data-expect", Phrase::FigureNeedsSteps));
+            add_finding(FindingKind::ProbableMistake, attribute_error("data-expect", phrase::FigureNeedsSteps));
         }
     }
     if let Some(target) = &attributes.play
@@ -230,7 +231,7 @@ fn check_link(
     let player = &position.player;
     // After a limit has stopped the run, the claims would be tested against stale state.
     if !link.claims.is_empty() && player.is_full() {
-        return Err(attribute_error("data-expect", Phrase::ClaimUnchecked));
+        return Err(attribute_error("data-expect", phrase::ClaimUnchecked));
     }
     for error in &cue.false_claims {
         add_finding(FindingKind::FalseClaim, error.clone());
@@ -274,5 +275,5 @@ fn check_line_breaks(text: &str) -> Option<Finding> {
     let mut line_tails = text.lines().filter_map(|line| Some(line.trim().split_once(char::is_whitespace)?.1));
     let may_be_comment = text.trim().lines().count() > 1 && text.contains('#') && !line_tails.any(has_expectation);
     let kind = if may_be_comment { FindingKind::ProbableMistake } else { FindingKind::Invalid };
-    Some(Finding::about_figure(kind, DocError::new(Position::NOWHERE, Phrase::FigureJoinedLines)))
+    Some(Finding::about_figure(kind, DocError::new(Position::NOWHERE, phrase::FigureJoinedLines)))
 }

@@ -8,6 +8,7 @@ use monscope_core::text::{Lang, LocalizedText, Phrase};
 
 use super::actions::{lacks_separator, parse_action, split_list};
 use super::spec::attribute_error;
+use crate::phrase;
 
 /// Stands for the monitor that the reader clicks.
 const WILDCARD: char = '*';
@@ -67,7 +68,7 @@ impl ClickActions {
         }
 
         // Shorten "kill it or restart it" to "kill or restart it".
-        let object = lang.text(Phrase::ClickObject);
+        let object = lang.text(phrase::ClickObject);
         if effects.iter().all(|effect| effect.ends_with(object))
             && let Some((_, earlier_effects)) = effects.split_last_mut()
         {
@@ -80,11 +81,11 @@ impl ClickActions {
         for (index, effect) in effects.iter().enumerate() {
             if index > 0 {
                 let is_last = index + 1 == effects.len();
-                list.push_str(lang.text(if is_last { Phrase::ClickOr } else { Phrase::ListComma }));
+                list.push_str(lang.text(if is_last { phrase::ClickOr } else { phrase::ListComma }));
             }
             list.push_str(effect);
         }
-        Phrase::ClickHint.with("effects", &list).text(lang)
+        phrase::ClickHint.with("effects", &list).text(lang)
     }
 
     /// Warns about the first action that a click never applies, because the one before it is always possible.
@@ -93,7 +94,7 @@ impl ClickActions {
             |action: &ClickAction| matches!(action.example(), Action::Restart(_) | Action::Wipe(_));
         let index = self.0.iter().position(is_always_possible)?;
         let unreachable = self.0.get(index + 1)?;
-        Some(Phrase::ClickUnreachable.with("action", &unreachable.text).with("earlier", &self.0[index].text))
+        Some(phrase::ClickUnreachable.with("action", &unreachable.text).with("earlier", &self.0[index].text))
     }
 }
 
@@ -121,20 +122,20 @@ fn expand(text: &str, scenario: &Scenario) -> Result<Vec<Action>, LocalizedText>
         // With the prefix, a name cannot be mistaken for a rank or a keyword.
         let expanded = text.replace("mon.*", "*").replace(WILDCARD, &["mon.", &monitor.name].concat());
         if text.matches(WILDCARD).count() > 1 {
-            let phrase = if lacks_separator(&expanded) { Phrase::FigureNoSeparator } else { Phrase::ClickTwice };
+            let phrase = if lacks_separator(&expanded) { phrase::FigureNoSeparator } else { phrase::ClickTwice };
             return Err(phrase.with("action", text));
         }
 
         // After an error, try the other monitors: for mon.a, `cut * - a` would only be reported as a link to itself.
         match parse_action(&expanded, scenario) {
             Ok(Some(action)) if action.targets() == (Some(MonId(index as u8)), None) => actions.push(action),
-            Ok(_) => return Err(Phrase::ClickNotOneMonitor.with("action", text)),
+            Ok(_) => return Err(phrase::ClickNotOneMonitor.with("action", text)),
             Err(cause) => first_error = first_error.or(Some(cause)),
         }
     }
 
     match first_error {
-        Some(cause) => Err(Phrase::ClickInvalid.with("action", text).with("cause", cause)),
+        Some(cause) => Err(phrase::ClickInvalid.with("action", text).with("cause", cause)),
         None => Ok(actions),
     }
 }
@@ -142,24 +143,24 @@ fn expand(text: &str, scenario: &Scenario) -> Result<Vec<Action>, LocalizedText>
 /// Returns the words that complete "Click a monitor to", or `None` if the action is not on one monitor.
 const fn effect_phrase(action: &Action) -> Option<Phrase> {
     let phrase = match action {
-        Action::Boot(_) => Phrase::ClickBoot,
-        Action::Kill(_) => Phrase::ClickKill,
-        Action::KillHost(_) => Phrase::ClickKillHost,
-        Action::Terminate(_) => Phrase::ClickTerminate,
-        Action::Restart(_) => Phrase::ClickRestart,
-        Action::Pause(_) => Phrase::ClickPause,
-        Action::Resume(_) => Phrase::ClickResume,
-        Action::Wipe(_) => Phrase::ClickWipe,
-        Action::QuorumExit(_) => Phrase::ClickExit,
-        Action::QuorumEnter(_) => Phrase::ClickEnter,
-        Action::Commit { .. } => Phrase::ClickCommit,
-        Action::Add(_) => Phrase::ClickAdd,
-        Action::Remove(_) => Phrase::ClickRemove,
-        Action::Disallow(_) => Phrase::ClickDisallow,
-        Action::Allow(_) => Phrase::ClickAllow,
-        Action::SetTiebreaker(_) => Phrase::ClickTiebreaker,
-        Action::SetLocation { .. } => Phrase::ClickLocation,
-        Action::Clock { .. } => Phrase::ClickClock,
+        Action::Boot(_) => phrase::ClickBoot,
+        Action::Kill(_) => phrase::ClickKill,
+        Action::KillHost(_) => phrase::ClickKillHost,
+        Action::Terminate(_) => phrase::ClickTerminate,
+        Action::Restart(_) => phrase::ClickRestart,
+        Action::Pause(_) => phrase::ClickPause,
+        Action::Resume(_) => phrase::ClickResume,
+        Action::Wipe(_) => phrase::ClickWipe,
+        Action::QuorumExit(_) => phrase::ClickExit,
+        Action::QuorumEnter(_) => phrase::ClickEnter,
+        Action::Commit { .. } => phrase::ClickCommit,
+        Action::Add(_) => phrase::ClickAdd,
+        Action::Remove(_) => phrase::ClickRemove,
+        Action::Disallow(_) => phrase::ClickDisallow,
+        Action::Allow(_) => phrase::ClickAllow,
+        Action::SetTiebreaker(_) => phrase::ClickTiebreaker,
+        Action::SetLocation { .. } => phrase::ClickLocation,
+        Action::Clock { .. } => phrase::ClickClock,
         Action::Cut { .. }
         | Action::Partition { .. }
         | Action::Filter { .. }

@@ -6,12 +6,13 @@ use monscope_core::player::phases::time_lapse::TimeLapse;
 use monscope_core::player::phases::{Phase, PhaseKind, Phases};
 use monscope_core::scenario::{By, ConceptSet};
 use monscope_core::sim::{Event, EventKind};
-use monscope_core::text::{Lang, Line, Phrase};
+use monscope_core::text::{Lang, Line};
 
 use super::calls::FunctionCall;
 use super::ending::Ending;
 use super::spec::{FigureSpec, last_scripted_time};
 use crate::episodes::captions;
+use crate::phrase;
 use crate::wording::note;
 
 /// Maximum number of phases that get their own segment. The rest of a longer clip is one segment.
@@ -275,7 +276,7 @@ impl Clip {
         // A figure has no Why panel, which would explain that the reader's command has had no effect.
         let conclusion = phases.episodes.current(player).and_then(|episode| episode.conclusion);
         if conclusion.is_some_and(|conclusion| conclusion.has_uncommitted_request) {
-            caption.append(&Line::plain([" ", lang.text(Phrase::EndUncommitted)].concat()));
+            caption.append(&Line::plain([" ", lang.text(phrase::EndUncommitted)].concat()));
         }
         caption
     }

@@ -7,12 +7,12 @@ use monscope_core::player::phases::{PhaseKind, Phases};
 use monscope_core::scenario::By;
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::sim::{Action, EventId};
-use monscope_core::text::Phrase;
 
 use super::calls::{CallTarget, FunctionCall, SearchStart};
 use super::clip::{Clip, PhaseChoice, clip_start};
 use super::links::{PlayTarget, ProseLink};
 use super::spec::{FigureSpec, attribute_error, check_reachable};
+use crate::phrase;
 
 /// A position in a figure's run, from which a link can play.
 #[derive(Clone, Debug)]
@@ -127,7 +127,7 @@ impl Cue {
         let FigurePosition { player, phases, .. } = position;
         let now = player.now();
         if stop < now && spec.has_steps && has_actions {
-            let message = Phrase::FigureStopBeforeAction.with("time", seconds(now.since(Time::ZERO)));
+            let message = phrase::FigureStopBeforeAction.with("time", seconds(now.since(Time::ZERO)));
             return Err(attribute_error("data-play", message));
         }
         check_reachable("data-play", stop, &mut player.copy_with_recent_events())?;
@@ -157,7 +157,7 @@ impl Cue {
         }
 
         let Some((clip, segment, stop)) = found else {
-            return Err(attribute_error("data-play", Phrase::FigureNoPhase.with("phase", kind.label())));
+            return Err(attribute_error("data-play", phrase::FigureNoPhase.with("phase", kind.label())));
         };
         let start = if has_actions { player.now() } else { segment.start };
         Ok(Self { phase: Some(kind), ..Self::from_range(clip, start, stop) })

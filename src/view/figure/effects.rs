@@ -5,9 +5,10 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::mistakes::ScriptState;
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::sim::Action;
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 
 use super::spec::{FigureSpec, attribute_error};
+use crate::phrase;
 
 /// The controls of a figure with a longer script are assumed to have an effect at some point of it.
 const MAX_SEARCHED_ACTIONS: usize = 100;
@@ -30,7 +31,7 @@ pub(super) fn check_effects(actions: &[Action], start: &Player) -> Option<DocErr
         Action::QuorumEnter(mon) => !start.world().is_running(*mon),
         action => start.world().is_redundant(action),
     };
-    is_redundant.then(|| attribute_error("data-do", Phrase::FigureRedundantAction))
+    is_redundant.then(|| attribute_error("data-do", phrase::FigureRedundantAction))
 }
 
 /// Reports the first button or wildcard that never has an effect. `controls` are all actions that the figure offers.
@@ -76,5 +77,5 @@ pub(super) fn find_useless_action(spec: &FigureSpec, actions: &[Action], control
 }
 
 fn explain(action: &Action, reason: LocalizedText, scenario: &Scenario) -> LocalizedText {
-    Phrase::MistakeNoEffect.with("action", scenario.named_action_text(action)).with("reason", reason)
+    phrase::MistakeNoEffect.with("action", scenario.named_action_text(action)).with("reason", reason)
 }

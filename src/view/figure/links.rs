@@ -7,12 +7,12 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::{parse_choice, parse_flag, parse_monitor};
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::sim::Action;
-use monscope_core::text::Phrase;
 
 use super::actions::{parse_actions, split_list};
 use super::calls::{CallTarget, function_names};
 use super::spec::{attribute_error, parse_time, without_secrets};
 use crate::panels::code::function_name;
+use crate::phrase;
 use crate::stage::display::MonitorStyle;
 use crate::stage::scene::MonScene;
 
@@ -87,7 +87,7 @@ impl LinkAttributes {
         if let Some(list) = &self.actions {
             link.actions = parse_actions("data-do", list, scenario)?;
             if link.actions.is_empty() {
-                return Err(attribute_error("data-do", Phrase::FigureNoAction));
+                return Err(attribute_error("data-do", phrase::FigureNoAction));
             }
         }
         if let Some(value) = &self.play {
@@ -112,7 +112,7 @@ fn parse_claims(list: &str, scenario: &Scenario) -> Result<Vec<Claim>, DocError>
     }
 
     if claims.is_empty() {
-        return Err(attribute_error("data-expect", Phrase::FigureNoClaim));
+        return Err(attribute_error("data-expect", phrase::FigureNoClaim));
     }
     Ok(claims)
 }
@@ -129,13 +129,13 @@ fn parse_target(value: &str, scenario: &Scenario) -> Result<PlayTarget, DocError
         // `victory` is both a phase and a function.
         [name] if names.contains(&name) => {}
         [first_word, ..] if function_names(scenario.edition).contains(&function_name(first_word)) => {
-            let message = Phrase::FigureCallSyntax.with("function", function_name(first_word));
+            let message = phrase::FigureCallSyntax.with("function", function_name(first_word));
             return Err(attribute_error("data-play", message));
         }
         _ => {}
     }
 
-    let index = parse_choice("data-play", Phrase::FigurePhase, value, &names)?;
+    let index = parse_choice("data-play", phrase::FigurePhase, value, &names)?;
     let (_, kind) = PHASES_BY_NAME[index];
     Ok(PlayTarget::Phase(kind))
 }

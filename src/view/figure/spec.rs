@@ -15,13 +15,14 @@ use monscope_core::scenario::links::page_options::{
 use monscope_core::scenario::syntax::{DocError, Node, Position, Value, quoted};
 use monscope_core::scenario::{By, Scenario, gallery, limits, parse_with, syntax};
 use monscope_core::sim::Action;
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 
 use super::actions::{introduce_monitors, parse_actions};
 use super::clicks::{ClickActions, without_wildcards};
 use super::code::CodeSpec;
 use super::ending::Ending;
 use super::links::LinkAttributes;
+use crate::phrase;
 
 /// Maximum simulation steps in one seek. The limit is needed because seeking blocks the web page that embeds the
 /// figure.
@@ -98,7 +99,7 @@ impl FigureSpec {
         let actions = parse_actions("actions", &buttons, &scenario)?;
         let clicks = ClickActions::parse(&action_list, &scenario)?;
         if view == FigureView::Sequence && !clicks.is_empty() {
-            return Err(attribute_error("actions", Phrase::ClickInSequence));
+            return Err(attribute_error("actions", phrase::ClickInSequence));
         }
         offers_commands |= clicks.examples().any(Action::requests_monmap_change);
 
@@ -176,7 +177,7 @@ impl TimeRange {
         };
 
         if range.to.is_some_and(|to| to <= range.from) {
-            return Err(attribute_error("to", Phrase::FigureEmptyRange));
+            return Err(attribute_error("to", phrase::FigureEmptyRange));
         }
         Ok(range)
     }
@@ -201,7 +202,7 @@ fn parse_page_options(get_attribute: &dyn Fn(&str) -> Option<String>) -> Result<
     }
 
     if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| get_attribute(name).is_some()) {
-        return Err(attribute_error(name, Phrase::FigureForeignAttribute));
+        return Err(attribute_error(name, phrase::FigureForeignAttribute));
     }
     Ok(options)
 }
@@ -221,7 +222,7 @@ fn parse_view(
     player: &Player,
 ) -> Result<FigureView, DocError> {
     let Some(value) = get_attribute("view") else { return Ok(FigureView::Cluster) };
-    match parse_choice("view", Phrase::FigureView, &value, &["cluster", "sequence", "code"])? {
+    match parse_choice("view", phrase::FigureView, &value, &["cluster", "sequence", "code"])? {
         0 => Ok(FigureView::Cluster),
         1 => Ok(FigureView::Sequence),
         _ => CodeSpec::parse(get_attribute, links, player).map(FigureView::Code),
@@ -258,7 +259,7 @@ fn main_actions(links: &[LinkAttributes], scenario: &Scenario) -> Vec<Action> {
 /// Reads a scenario, and refuses the parts that only `<mon-scope>` can show.
 fn read_figure_scenario(value: &Value) -> Result<Scenario, DocError> {
     let scenario = read_single_run(value)?;
-    for (field, message) in [("ask", Phrase::FigureQuestions), ("compare", Phrase::FigureComparison)] {
+    for (field, message) in [("ask", phrase::FigureQuestions), ("compare", phrase::FigureComparison)] {
         if let Some(list) = Node::root(value).get(field)
             && let Some(first_item) = list.items_or_self().next()
         {
@@ -271,9 +272,9 @@ fn read_figure_scenario(value: &Value) -> Result<Scenario, DocError> {
 fn load_scenario(text: &str, built_in: Option<&Entry>, options: &RunOptions) -> Result<Scenario, DocError> {
     let mut scenario = match built_in {
         Some(entry) => parse_with(entry.text, read_figure_scenario).map_err(|error| error.at(Position::NOWHERE))?,
-        None if text.trim().is_empty() => return Err(attribute_error("", Phrase::FigureNoScenario)),
+        None if text.trim().is_empty() => return Err(attribute_error("", phrase::FigureNoScenario)),
         None => parse_scenario_only(text, read_figure_scenario).map_err(|error| {
-            if is_ceph_output(text) { attribute_error("", Phrase::FigureCephOutput) } else { error }
+            if is_ceph_output(text) { attribute_error("", phrase::FigureCephOutput) } else { error }
         })?,
     };
     if let Some(seed) = options.seed {
@@ -341,14 +342,14 @@ pub(super) fn parse_time(attribute: &str, value: &str) -> Result<Time, DocError>
         return Ok(Time(micros));
     }
 
-    let expected = Phrase::DocTimeSuch.with("what", Phrase::DocTime);
+    let expected = phrase::DocTimeSuch.with("what", phrase::DocTime);
     Err(DocError::expected(Position::NOWHERE, quoted(value), expected).with_path(attribute.to_owned()))
 }
 
 /// Moves `player` to `at`. Fails if that takes too many simulation steps.
 pub(super) fn check_reachable(attribute: &str, at: Time, player: &mut Player) -> Result<(), DocError> {
     let is_reached = player.seek_incrementally(at, MAX_SEEK_STEPS);
-    if is_reached { Ok(()) } else { Err(attribute_error(attribute, Phrase::FigureTooLate)) }
+    if is_reached { Ok(()) } else { Err(attribute_error(attribute, phrase::FigureTooLate)) }
 }
 
 pub(super) fn attribute_error(attribute: &str, message: impl Into<LocalizedText>) -> DocError {

@@ -6,6 +6,7 @@ use monscope_core::scenario::gallery::matches_query;
 use monscope_core::text::{Lang, Phrase};
 
 use crate::panels::code::{CodeFunction, Listings};
+use crate::phrase;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Article {
@@ -14,9 +15,9 @@ pub struct Article {
     stem: &'static str,
 }
 
-pub const PRIMER: Article = Article { title: Phrase::PrimerTitle, summary: Phrase::PrimerDetail, stem: "primer" };
+pub const PRIMER: Article = Article { title: phrase::PrimerTitle, summary: phrase::PrimerDetail, stem: "primer" };
 const ELECTION: Article =
-    Article { title: Phrase::ManualTitle, summary: Phrase::ManualSummary, stem: "manual/election" };
+    Article { title: phrase::ManualTitle, summary: phrase::ManualSummary, stem: "manual/election" };
 
 /// Functions that the guide names, but that have no listing or branch of their own.
 const WRAPPER_FUNCTIONS: [&str; 2] = ["Monitor::handle_command", "Elector::call_election"];

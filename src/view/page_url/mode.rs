@@ -5,6 +5,8 @@ use monscope_core::scenario::links::page_options::parse_choice;
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::text::Phrase;
 
+use crate::phrase;
+
 named! {
     /// One of the three modes of the standalone page.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,9 +20,9 @@ named! {
 impl Mode {
     pub const fn label(self) -> Phrase {
         match self {
-            Self::Learn => Phrase::NavLearn,
-            Self::Sandbox => Phrase::NavSandbox,
-            Self::Troubleshoot => Phrase::NavTroubleshoot,
+            Self::Learn => phrase::NavLearn,
+            Self::Sandbox => phrase::NavSandbox,
+            Self::Troubleshoot => phrase::NavTroubleshoot,
         }
     }
 
@@ -29,6 +31,6 @@ impl Mode {
         if value == "stories" {
             return Ok(Self::Learn);
         }
-        Ok(Self::ALL[parse_choice("mode", Phrase::LinkMode, value, &Self::NAMES)?])
+        Ok(Self::ALL[parse_choice("mode", phrase::LinkMode, value, &Self::NAMES)?])
     }
 }

@@ -11,10 +11,11 @@ use monscope_core::scenario::links::page_options::{
 use monscope_core::scenario::links::share_link;
 use monscope_core::scenario::syntax::{DocError, parse_time_with_default_unit};
 use monscope_core::scenario::{MAX_SAVED_TIME_US, limits};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::url_pair::UrlPair;
 use super::{Mode, PageUrl, Symptom};
+use crate::phrase;
 
 /// The minimum and maximum playback speed, in thousandths of normal speed.
 const SPEED_RANGE_MILLI: (u64, u64) = (10, 100_000);
@@ -66,11 +67,11 @@ impl PageUrl {
         let has_text = url.text.is_some();
         if has_text && url.src.is_some() {
             url.src = None;
-            errors.push(option_error("src", Phrase::LinkTwo));
+            errors.push(option_error("src", phrase::LinkTwo));
         }
         if (has_text || url.src.is_some()) && url.scenario.is_some() {
             url.scenario = None;
-            errors.push(option_error("scenario", Phrase::LinkTwo));
+            errors.push(option_error("scenario", phrase::LinkTwo));
         }
         (url, errors)
     }
@@ -100,13 +101,13 @@ impl PageUrl {
             return Ok(());
         }
 
-        let message = if self.text.is_some() { Phrase::LinkPartRead } else { Phrase::LinkNothingRead };
+        let message = if self.text.is_some() { phrase::LinkPartRead } else { phrase::LinkNothingRead };
         Err(option_error("s", message))
     }
 
     fn set_time(&mut self, value: &str, max_time_us: u64) -> Result<(), DocError> {
         let micros = parse_time_with_default_unit(value, 1_000).filter(|micros| *micros <= max_time_us);
-        let micros = micros.ok_or_else(|| invalid_value_error("t", value, Phrase::LinkTime))?;
+        let micros = micros.ok_or_else(|| invalid_value_error("t", value, phrase::LinkTime))?;
         self.at = Some(Time(micros));
         Ok(())
     }
@@ -123,13 +124,13 @@ impl PageUrl {
             "mon" => self.mon = Some(parse_monitor(value)?),
             "panel" => self.panel = Some(parse_side_panel(value)?),
             "speed" => {
-                self.speed_milli = Some(parse_number(name, value, 1_000, SPEED_RANGE_MILLI, Phrase::LinkSpeed)? as u32)
+                self.speed_milli = Some(parse_number(name, value, 1_000, SPEED_RANGE_MILLI, phrase::LinkSpeed)? as u32)
             }
             "autoplay" => self.autoplay = Some(parse_flag(name, value)?),
             "embed" => self.embed = parse_flag(name, value)?,
             "present" => self.is_presentation = parse_flag(name, value)?,
             "notes" => {
-                parse_choice(name, Phrase::LinkNotes, value, &["wait", "run"])?;
+                parse_choice(name, phrase::LinkNotes, value, &["wait", "run"])?;
                 self.waits_at_notes = Some(value == "wait");
             }
             "theme" => self.theme = parse_theme(value)?,
@@ -142,7 +143,7 @@ impl PageUrl {
             "lang" if value.is_empty() => self.lang = None,
             "lang" => self.lang = Some(Lang::from_tag(value).unwrap_or(Lang::En)),
             "show" => return self.set_visible_panels(value),
-            _ => return Err(unknown_value_error(name, Phrase::LinkOption, name, OPTION_NAMES)),
+            _ => return Err(unknown_value_error(name, phrase::LinkOption, name, OPTION_NAMES)),
         }
         Ok(())
     }
@@ -159,7 +160,7 @@ impl PageUrl {
         }
 
         match names.iter().find(|name| !valid_names.contains(name)) {
-            Some(name) => Err(unknown_value_error("show", Phrase::LinkPart, name, &valid_names)),
+            Some(name) => Err(unknown_value_error("show", phrase::LinkPart, name, &valid_names)),
             None => Ok(()),
         }
     }
@@ -183,11 +184,11 @@ fn is_replaced_by_fragment(pair: &UrlPair<'_>, pairs: &[UrlPair<'_>]) -> bool {
 fn parse_side_panel(value: &str) -> Result<Panel, DocError> {
     let tabs = Panel::tabs();
     let names: Vec<&str> = tabs.iter().map(|panel| panel.name()).collect();
-    Ok(tabs[parse_choice("panel", Phrase::LinkPanel, value, &names)?])
+    Ok(tabs[parse_choice("panel", phrase::LinkPanel, value, &names)?])
 }
 
 fn parse_count(name: &str, value: &str) -> Result<u32, DocError> {
-    Ok(parse_number(name, value, 1, (0, u64::from(u32::MAX)), Phrase::DocWholeNumber)? as u32)
+    Ok(parse_number(name, value, 1, (0, u64::from(u32::MAX)), phrase::DocWholeNumber)? as u32)
 }
 
 /// Returns whether `value` is a compressed document, judging by whether it has only base64url characters. An

@@ -3,6 +3,8 @@
 use monscope_core::text::Phrase;
 use serde::{Deserialize, Serialize};
 
+use crate::phrase;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Symptom {
     StatusHangs,
@@ -24,9 +26,9 @@ impl Symptom {
 
     pub const fn title(self) -> Phrase {
         match self {
-            Self::StatusHangs => Phrase::SymptomHangs,
-            Self::MonitorOut => Phrase::SymptomOut,
-            Self::RepeatedElections => Phrase::SymptomElections,
+            Self::StatusHangs => phrase::SymptomHangs,
+            Self::MonitorOut => phrase::SymptomOut,
+            Self::RepeatedElections => phrase::SymptomElections,
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use monscope_core::scenario::links::page_options::{option_error, percent_decode};
 use monscope_core::scenario::syntax::DocError;
-use monscope_core::text::Phrase;
 
 use super::punctuation;
+use crate::phrase;
 
 /// One `name=value` of a URL, without any punctuation that followed the URL in a sentence.
 #[derive(Clone, Copy)]
@@ -41,6 +41,6 @@ impl<'a> UrlPair<'a> {
         // `+` means a space only in the query. `src` is an exception, to agree with the scripts that fetch it: they use
         // `URLSearchParams`, which reads `+` as a space in the fragment too.
         let plus_is_space = !self.is_in_fragment || self.name == "src";
-        percent_decode(self.encoded_value, plus_is_space).map_err(|_| option_error(self.name, Phrase::LinkDamaged))
+        percent_decode(self.encoded_value, plus_is_space).map_err(|_| option_error(self.name, phrase::LinkDamaged))
     }
 }

@@ -15,6 +15,7 @@ use monscope_core::text::{LocalizedText, Phrase};
 use crate::editor::Draft;
 use crate::figure::spec::{FigureSpec, without_secrets};
 use crate::page_url::PageUrl;
+use crate::phrase;
 
 /// What the sender has on screen.
 pub struct Sender<'a> {
@@ -77,7 +78,7 @@ impl Shared {
     }
 
     fn from_task(player: &Player, HandIn { scenario, is_solved }: HandIn) -> Self {
-        let summary = if is_solved { Phrase::ShareTaskSolved } else { Phrase::ShareTaskUnsolved };
+        let summary = if is_solved { phrase::ShareTaskSolved } else { phrase::ShareTaskUnsolved };
         Self { omissions: vec![summary.into()], ..Self::from_run(player, scenario) }
     }
 
@@ -104,7 +105,7 @@ impl Shared {
         let is_skipped = |at: Time| !opens_at_first_step && (opening == Opening::Replay || at < player.now());
         // After the user's actions, no answers are needed: the copy has no questions, or is a draft at its start.
         if !has_actions && let Some(answered) = apply_answers(player, lesson, is_skipped) {
-            shared.omissions.push(Phrase::ShareOmitsAnswered.into());
+            shared.omissions.push(phrase::ShareOmitsAnswered.into());
             shared.text = without_secrets(answered.to_text());
             shared.scenario = answered;
         }
@@ -153,12 +154,12 @@ impl Shared {
         }
 
         let has_real_names = !scenario.is_anonymized();
-        let mut sentences = vec![if has_real_names { Phrase::ShareNames } else { Phrase::SharePlaceholders }];
+        let mut sentences = vec![if has_real_names { phrase::ShareNames } else { phrase::SharePlaceholders }];
         if scenario.fsids().next().is_some() {
             let is_replaced = is_imported || !has_real_names;
-            sentences.push(if is_replaced { Phrase::ShareFsidReplaced } else { Phrase::ShareFsid });
+            sentences.push(if is_replaced { phrase::ShareFsidReplaced } else { phrase::ShareFsid });
         }
-        sentences.push(Phrase::ShareSettings);
+        sentences.push(phrase::ShareSettings);
         Some(Disclosure { has_real_names, sentences })
     }
 
@@ -203,7 +204,7 @@ impl Shared {
 
         let mut shared = Self::from_run(player, scenario);
         if player.scenario().has_story() {
-            shared.omissions.push(Phrase::ShareOmitsStory.into());
+            shared.omissions.push(phrase::ShareOmitsStory.into());
         }
         shared
     }
@@ -216,7 +217,7 @@ impl Shared {
         // Actions in a draft's preview are a trial, so the draft has no moment that matches the sender's.
         if player.user_action_count() > 0 {
             shared.moment = None;
-            shared.omissions.push(Phrase::ShareOmitsTrial.into());
+            shared.omissions.push(phrase::ShareOmitsTrial.into());
         }
         shared
     }

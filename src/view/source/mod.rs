@@ -7,10 +7,11 @@ use monscope_core::mon::{MonId, Time};
 use monscope_core::player::{Clock, Player, Target, is_mark};
 use monscope_core::scenario::ConceptSet;
 use monscope_core::sim::Event;
-use monscope_core::text::{Lang, Phrase, thousandths};
+use monscope_core::text::{Lang, thousandths};
 use serde::{Deserialize, Serialize};
 
 use crate::panels::log;
+use crate::phrase;
 use crate::stage::headline::stage_verdict;
 use crate::stage::provenance::{EvidenceLevel, Provenance};
 use crate::stage::release_caveat::release_caveat;
@@ -185,7 +186,7 @@ impl Source for Player {
     }
 
     fn clock_text(&self, lang: Lang) -> String {
-        Phrase::Seconds.with("n", thousandths(Self::now(self).as_micros())).text(lang)
+        phrase::Seconds.with("n", thousandths(Self::now(self).as_micros())).text(lang)
     }
 
     fn new_facts(&self) -> Facts {
@@ -229,7 +230,7 @@ fn simulated_log_row(player: &Player, event: &Event, lang: Lang) -> EventRow {
     let log_line = log::line(player, event, lang);
     EventRow {
         at_ms: event.at.as_micros() / 1_000,
-        clock: Phrase::Seconds.with("n", log_line.at).text(lang),
+        clock: phrase::Seconds.with("n", log_line.at).text(lang),
         level: EvidenceLevel::Observed,
         text: log_line.text.text(),
         causes: Vec::new(),

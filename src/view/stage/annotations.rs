@@ -4,10 +4,11 @@ use monscope_core::mon::{MonId, Monitor, RulesOff, State, Strategy, Time};
 use monscope_core::player::Player;
 use monscope_core::sim::World;
 use monscope_core::sim::limits::Limit;
-use monscope_core::text::{Lang, Line, LocalizedText, Phrase};
+use monscope_core::text::{Lang, Line, LocalizedText};
 
 use super::label::Detail;
 use super::lease_pulse::{LeaseRenewal, recent_renewals};
+use crate::phrase;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Annotations {
@@ -57,7 +58,7 @@ impl Annotations {
 
     /// Returns a sentence about the latest conflicting commit, if there has been one.
     pub fn conflict(&self) -> Option<LocalizedText> {
-        self.conflicting_version.map(|version| Phrase::Conflict.with("version", version))
+        self.conflicting_version.map(|version| phrase::Conflict.with("version", version))
     }
 
     pub(super) fn is_outdated(&self, mon: MonId) -> bool {
@@ -95,13 +96,13 @@ impl Annotations {
 impl MemberAnnotation {
     fn role_line(&self, detail: Detail, lang: Lang) -> Line {
         let role = if self.is_tiebreaker {
-            Phrase::MemberTiebreaker
+            phrase::MemberTiebreaker
         } else if detail == Detail::Full {
-            Phrase::MemberDisallowed
+            phrase::MemberDisallowed
         } else {
-            Phrase::MemberDisallowedTerse
+            phrase::MemberDisallowedTerse
         };
-        Phrase::MemberRole.with("role", lang.text(role)).line(lang)
+        phrase::MemberRole.with("role", lang.text(role)).line(lang)
     }
 }
 

@@ -7,10 +7,11 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::episodes::{Episode, Episodes};
 use monscope_core::sim::{Event, EventKind};
-use monscope_core::text::{Lang, Line, Phrase, Role, thousandths};
+use monscope_core::text::{Lang, Line, Role, thousandths};
 
 use crate::episodes::{EpisodeText, sentence};
 use crate::panels::log;
+use crate::phrase;
 use crate::wording::names::Names;
 
 /// Generates announcements, omitting what has already been announced.
@@ -46,7 +47,7 @@ impl Announcer {
 
     /// Returns the announcement after a pause, seek or user action.
     pub fn announce_position(&mut self, player: &Player, episodes: &Episodes, lang: Lang) -> String {
-        let mut sentences = vec![Phrase::AloudAt.with("at", thousandths(player.now().as_micros())).text(lang)];
+        let mut sentences = vec![phrase::AloudAt.with("at", thousandths(player.now().as_micros())).text(lang)];
         sentences.extend(self.announce_progress(player, episodes, lang).or_else(|| describe_last_event(player, lang)));
         sentences.join(" ")
     }
@@ -99,7 +100,7 @@ fn describe_last_event(player: &Player, lang: Lang) -> Option<String> {
     let description = match event.mon {
         Some(mon) if event.kind != EventKind::User => {
             let log_text = to_speech_text(&log::line(player, event, lang).text);
-            Phrase::WhyDid.with("mon", names.mon(mon)).with("what", &log_text).text(lang)
+            phrase::WhyDid.with("mon", names.mon(mon)).with("what", &log_text).text(lang)
         }
         _ => names.describe_action_event(event),
     };

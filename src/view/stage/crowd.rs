@@ -2,13 +2,14 @@
 
 use monscope_core::mon::{MonId, State};
 use monscope_core::scenario::Concept;
-use monscope_core::text::{Line, Phrase};
+use monscope_core::text::Line;
 
 use super::label::{Detail, LabelContext, votes_if_leading};
 use super::layout::{Layout, Rect};
 use super::scene::MonScene;
 use crate::draw::text_width::text_width;
 use crate::draw::{Anchor, Form, Pen, Shape, TextStyle};
+use crate::phrase;
 
 /// The smallest distance, in pixels, from the center to the monitors' edges at which the vote bar fits between them.
 const MIN_FREE_RADIUS_FOR_VOTE_BAR: f32 = 64.0;
@@ -54,7 +55,7 @@ fn vote_bar(candidate: &MonScene, vote_count: usize, card_bounds: Rect, context:
 
     let background_rect =
         [card_bounds.left, card_bounds.top, card_bounds.right - card_bounds.left, card_bounds.bottom - card_bounds.top];
-    let label = Phrase::TallyVotes
+    let label = phrase::TallyVotes
         .with("mon", &candidate.name)
         .with("votes", vote_count as u64)
         .with("all", context.monmap_size() as u64)

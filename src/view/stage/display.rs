@@ -18,6 +18,7 @@ use super::scene::{MonScene, Scene};
 use crate::draw::svg::tenths;
 use crate::draw::vector::vector_length;
 use crate::draw::{Anchor, Pen, Point, Shape, TextStyle, glyph};
+use crate::phrase;
 
 /// The static shapes of the cluster view, grouped into layers from back to front.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -289,18 +290,18 @@ impl StagePainter<'_> {
 
         let mut phrases = vec![opening_phrase(mon, is_rank_known)];
         if mon.state == Some(State::Leader) && !mon.quorum.is_empty() {
-            phrases.push(Phrase::PageMonitorQuorum);
+            phrases.push(phrase::PageMonitorQuorum);
         }
         if mon.state == Some(State::Electing) && !mon.electing_me && acked_peer.is_some() {
-            phrases.push(Phrase::PageMonitorAcked);
+            phrases.push(phrase::PageMonitorAcked);
         }
         if scene.annotations.is_outdated(mon.id) {
-            phrases.push(Phrase::OutdatedInName);
+            phrases.push(phrase::OutdatedInName);
         } else if scene.annotations.is_rival(mon.id) {
-            phrases.push(Phrase::RivalInName);
+            phrases.push(phrase::RivalInName);
         }
         if mon.paused {
-            phrases.push(Phrase::PageMonitorPaused);
+            phrases.push(phrase::PageMonitorPaused);
         }
 
         let format_phrase = |phrase: Phrase| {
@@ -319,13 +320,13 @@ impl StagePainter<'_> {
     /// Returns the last clauses of a monitor's accessible name.
     fn site_and_overlay_clauses(&self, mon: &MonScene) -> impl Iterator<Item = String> {
         let Self { scene, lang, .. } = *self;
-        let site = scene.annotations.site(mon.id).map(|site| Phrase::MemberSite.with("site", site).line(lang));
+        let site = scene.annotations.site(mon.id).map(|site| phrase::MemberSite.with("site", site).line(lang));
         // Use `Detail::Short` to omit countdowns, which a screen reader would announce on every change.
         let context = LabelContext { scene, usual_epoch: 0, hidden: ConceptSet::EMPTY, lang };
         let overlays = overlay_lines(mon, Detail::Short, context);
 
         let lines = site.into_iter().chain(overlays.into_iter().map(|(line, _)| line));
-        lines.map(move |line| Phrase::OverlayInName.with("detail", line.text()).text(lang))
+        lines.map(move |line| phrase::OverlayInName.with("detail", line.text()).text(lang))
     }
 }
 
@@ -334,12 +335,12 @@ fn opening_phrase(mon: &MonScene, is_rank_known: bool) -> Phrase {
     // A monitor that has just started has not read its epoch from the store yet.
     let omits_epoch = mon.state == Some(State::Down) || matches!(mon.epoch, None | Some(0));
     match mon.rank {
-        Some(_) if !is_rank_known && omits_epoch => Phrase::PageMonitorUnrankedDown,
-        Some(_) if !is_rank_known => Phrase::PageMonitorUnranked,
-        Some(_) if omits_epoch => Phrase::PageMonitorDown,
-        Some(_) => Phrase::PageMonitor,
-        None if omits_epoch => Phrase::RecordedMonitorOutside,
-        None => Phrase::PageMonitorOutside,
+        Some(_) if !is_rank_known && omits_epoch => phrase::PageMonitorUnrankedDown,
+        Some(_) if !is_rank_known => phrase::PageMonitorUnranked,
+        Some(_) if omits_epoch => phrase::PageMonitorDown,
+        Some(_) => phrase::PageMonitor,
+        None if omits_epoch => phrase::RecordedMonitorOutside,
+        None => phrase::PageMonitorOutside,
     }
 }
 

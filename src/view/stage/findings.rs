@@ -2,13 +2,14 @@
 
 use monscope_core::mon::MonId;
 use monscope_core::player::phases::finding_mark::{FindingMark, MarkSymbol};
-use monscope_core::text::{Lang, Line, Phrase, Role, Tone};
+use monscope_core::text::{Lang, Line, Role, Tone};
 
 use super::display::{DrawnMonitor, Link, icon_badge};
 use super::label::{Detail, Extent, Label, LabelContext};
 use super::layout::Layout;
 use super::scene::Scene;
 use crate::draw::{Pen, Point, Shape};
+use crate::phrase;
 
 /// The maximum number of findings listed in a label. The last line also shows how many were omitted.
 const MAX_FINDING_LINES: usize = 2;
@@ -36,7 +37,7 @@ fn dedup_by_label<'a>(marks: impl Iterator<Item = &'a FindingMark>) -> Vec<&'a F
 fn finding_line(mark: &FindingMark, omitted_count: usize, lang: Lang) -> Line {
     let mut line = Line::default();
     if mark.is_possible {
-        line = Phrase::MarkPossible.with("label", &mark.label).line(lang);
+        line = phrase::MarkPossible.with("label", &mark.label).line(lang);
     } else {
         let role = if mark.symbol == MarkSymbol::Note { Role::Plain } else { Role::Tone(Tone::Fault) };
         line.push(role, &mark.label);
@@ -78,7 +79,7 @@ pub(super) fn reserve_label_space(
 pub(super) fn add_monitor_findings(monitor: &mut DrawnMonitor, scene: &Scene, layout: &Layout, lang: Lang) {
     let marks = dedup_by_label(marks_for_monitor(scene, monitor.id).filter(|mark| mark.is_active));
     for (line_number, mark) in (1..).zip(&marks) {
-        let phrase = if mark.is_possible { Phrase::MarkPossibleInName } else { Phrase::OverlayInName };
+        let phrase = if mark.is_possible { phrase::MarkPossibleInName } else { phrase::OverlayInName };
         monitor.name += &phrase.with("detail", &mark.label).text(lang);
         if line_number <= MAX_FINDING_LINES && layout.detail <= Detail::Name {
             let omitted_count = if line_number == MAX_FINDING_LINES { marks.len() - line_number } else { 0 };
@@ -108,7 +109,7 @@ pub(super) fn mark_suspected_link(link: &mut Link, scene: &Scene, lang: Lang) {
     link.shapes.extend(finding_icon(mark, middle, 11.0));
 
     let name_of = |id| scene.mon(id).map_or("?", |mon| mon.name.as_str());
-    link.name = Phrase::MarkPossibleLink.with("mon", name_of(link.a)).with("peer", name_of(link.b)).text(lang);
+    link.name = phrase::MarkPossibleLink.with("mon", name_of(link.a)).with("peer", name_of(link.b)).text(lang);
 }
 
 fn finding_icon(mark: &FindingMark, center: Point, radius: f32) -> [Shape; 2] {

@@ -6,10 +6,11 @@ use monscope_core::player::episodes::fault::Fault;
 use monscope_core::player::phases::PhaseKind;
 use monscope_core::scenario::Concept;
 use monscope_core::sim::limits::Limit;
-use monscope_core::text::{Lang, Line, LocalizedText, Phrase, Tone};
+use monscope_core::text::{Lang, Line, LocalizedText, Tone};
 
 use super::scene::{MonScene, Scene};
 use crate::episodes::{describe_faults, join_sentences};
+use crate::phrase;
 use crate::stage::verdict::{Verdict, lacks_majority, leader_headline, membership_line, verdict};
 use crate::wording::reword;
 
@@ -29,12 +30,12 @@ pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
 /// Describes a run that a limit has stopped. The cluster's state is unknown from then on.
 fn stop_verdict(limit: Limit, at: Time, lang: Lang) -> Verdict {
     let reason = match limit {
-        Limit::MessagesInFlight => Phrase::VerdictMessageLimit,
-        Limit::EventsPerSecond => Phrase::VerdictEventRateLimit,
-        Limit::Events => Phrase::VerdictEventLimit,
+        Limit::MessagesInFlight => phrase::VerdictMessageLimit,
+        Limit::EventsPerSecond => phrase::VerdictEventRateLimit,
+        Limit::Events => phrase::VerdictEventLimit,
     };
     Verdict {
-        headline: Phrase::VerdictStopped.with("at", lang.span_left(at.since(Time::ZERO))).line(lang),
+        headline: phrase::VerdictStopped.with("at", lang.span_left(at.since(Time::ZERO))).line(lang),
         line: reason.with("limit", limit.value()).line(lang),
         ..Verdict::default()
     }
@@ -48,13 +49,13 @@ fn episode_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
 
     let faults = faults_line(scene, lang);
     if scene.focus.outcome == Outcome::RepeatedElections {
-        let headline = LocalizedText::from(Phrase::HeadlineRepeated).line(lang);
+        let headline = LocalizedText::from(phrase::HeadlineRepeated).line(lang);
         return Verdict { headline, line: faults, ..Verdict::default() };
     }
     if scene.focus.outcome == Outcome::NoQuorum {
         // A filter can block updates without ending the quorum.
         let headline = if scene.filters.is_empty() {
-            LocalizedText::from(reword(Phrase::VerdictNoQuorum, scene.hidden)).line(lang)
+            LocalizedText::from(reword(phrase::VerdictNoQuorum, scene.hidden)).line(lang)
         } else {
             verdict.headline
         };
@@ -79,7 +80,7 @@ fn faults_line(scene: &Scene, lang: Lang) -> Line {
     let name_of = |mon| scene.mon(mon).map_or("?", |mon| mon.name.as_str());
     let mut sentences = vec![describe_faults(&scene.focus.faults, &name_of, lang)];
     if scene.focus.has_recurring_faults {
-        sentences.push(lang.owned(Phrase::EndRecurring));
+        sentences.push(lang.owned(phrase::EndRecurring));
     }
     Line::plain(join_sentences(&sentences))
 }
@@ -124,6 +125,6 @@ fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
 
     // The newest epoch decides, so that an outdated victory is not reported as the result.
     let (epoch, state) = participants.filter_map(|mon| mon.epoch.zip(mon.state)).max_by_key(|(epoch, _)| *epoch)?;
-    let phrase = if state == State::Leader { Phrase::HeadlineDecided } else { Phrase::HeadlineElection };
+    let phrase = if state == State::Leader { phrase::HeadlineDecided } else { phrase::HeadlineElection };
     Some(reword(phrase, scene.hidden).with("epoch", u64::from(epoch)).toned_line(Tone::of(state), lang))
 }

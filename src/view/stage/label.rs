@@ -10,6 +10,7 @@ use super::label_status::{status_line, time_left};
 use super::overlay_drawing::{has_room_for_overlays, overlay_lines};
 use super::scene::{DownScene, MonScene, Scene, TimerScene};
 use crate::draw::text_width::text_width;
+use crate::phrase;
 use crate::wording::{reword, state_name};
 
 /// The size of the largest cluster that counts as small. Its labels have room to show more at the same level of detail.
@@ -275,7 +276,7 @@ fn label_with_heading(heading: Line) -> Label {
 }
 
 fn name_line(mon: &MonScene, lang: Lang) -> Line {
-    Phrase::Mon.with("mon", &mon.name).line(lang)
+    phrase::Mon.with("mon", &mon.name).line(lang)
 }
 
 fn detailed_label(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Label {
@@ -400,25 +401,25 @@ fn label_state_line(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -
 
     let annotations = &context.scene.annotations;
     let (full, tiny) = match mon.state {
-        Some(State::Leader) if annotations.is_outdated(mon.id) => (Phrase::LabelOutdated, Phrase::TinyOutdated),
-        Some(State::Leader) if annotations.is_rival(mon.id) => (Phrase::LabelRival, Phrase::TinyRival),
+        Some(State::Leader) if annotations.is_outdated(mon.id) => (phrase::LabelOutdated, phrase::TinyOutdated),
+        Some(State::Leader) if annotations.is_rival(mon.id) => (phrase::LabelRival, phrase::TinyRival),
         _ => return state_only_line(mon, detail, context.lang),
     };
     let phrase = if detail == Detail::Tiny { tiny } else { full };
-    Phrase::LabelStateAlone.with("state", context.lang.text(phrase)).toned_line(Tone::Fault, context.lang)
+    phrase::LabelStateAlone.with("state", context.lang.text(phrase)).toned_line(Tone::Fault, context.lang)
 }
 
 fn state_only_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
     let needs_abbreviation = detail == Detail::Tiny && mon.state == Some(State::Synchronizing);
-    let phrase = if needs_abbreviation { Phrase::TinySync } else { Phrase::LabelStateAlone };
+    let phrase = if needs_abbreviation { phrase::TinySync } else { phrase::LabelStateAlone };
     phrase.with("state", state_word(mon, lang)).toned_line(state_tone(mon), lang)
 }
 
 pub(crate) fn state_word(mon: &MonScene, lang: Lang) -> &'static str {
     match mon.state {
-        None => lang.text(Phrase::StateUnknown),
-        Some(State::Electing) if !mon.participating => lang.text(Phrase::StateExited),
-        Some(State::Electing) if mon.electing_me => lang.text(Phrase::StateCandidate),
+        None => lang.text(phrase::StateUnknown),
+        Some(State::Electing) if !mon.participating => lang.text(phrase::StateExited),
+        Some(State::Electing) if mon.electing_me => lang.text(phrase::StateCandidate),
         Some(state) => state_name(state, lang),
     }
 }
@@ -439,7 +440,7 @@ fn epoch_badge_text(mon: &MonScene, context: LabelContext<'_>) -> Line {
         _ => Role::Strong,
     };
     let mut line = Line::default();
-    line.push(role, &Phrase::TinyEpoch.with("epoch", u64::from(mon.epoch.unwrap_or_default())).text(context.lang));
+    line.push(role, &phrase::TinyEpoch.with("epoch", u64::from(mon.epoch.unwrap_or_default())).text(context.lang));
     line
 }
 
@@ -447,7 +448,7 @@ pub(crate) fn state_line(mon: &MonScene, lang: Lang) -> Line {
     if !shows_epoch(mon) {
         return state_only_line(mon, Detail::Full, lang);
     }
-    Phrase::LabelState
+    phrase::LabelState
         .with("state", state_word(mon, lang))
         .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
         .toned_line(state_tone(mon), lang)
@@ -459,7 +460,7 @@ fn compact_name_line(mon: &MonScene, context: LabelContext<'_>) -> Line {
     let time_left = time_left(mon, context);
     let Some(phrase) = name_suffix_phrase(mon, time_left.is_some(), context) else { return line };
 
-    let is_state = phrase == Phrase::NameState || phrase == Phrase::NameSync;
+    let is_state = phrase == phrase::NameState || phrase == phrase::NameSync;
     if is_state && hides_state(mon, context) {
         return line;
     }
@@ -479,17 +480,17 @@ fn compact_name_line(mon: &MonScene, context: LabelContext<'_>) -> Line {
 fn name_suffix_phrase(mon: &MonScene, has_timer: bool, context: LabelContext<'_>) -> Option<Phrase> {
     // An unknown state gets no suffix, because the question mark in the monitor's circle already shows it.
     match mon.state? {
-        State::Synchronizing => return Some(Phrase::NameSync),
-        State::Down | State::Probing => return Some(Phrase::NameState),
-        State::Electing if !mon.participating => return Some(Phrase::NameState),
-        State::Electing if mon.electing_me && mon.acked_me.len() > 1 => return Some(Phrase::NameVotes),
+        State::Synchronizing => return Some(phrase::NameSync),
+        State::Down | State::Probing => return Some(phrase::NameState),
+        State::Electing if !mon.participating => return Some(phrase::NameState),
+        State::Electing if mon.electing_me && mon.acked_me.len() > 1 => return Some(phrase::NameVotes),
         State::Electing | State::Leader | State::Peon => {}
     }
 
     if mon.epoch.is_some_and(|epoch| epoch != context.usual_epoch) {
-        return Some(Phrase::NameEpoch);
+        return Some(phrase::NameEpoch);
     }
-    (is_voter(mon) && has_timer && context.is_small_cluster()).then_some(Phrase::NameTimeLeft)
+    (is_voter(mon) && has_timer && context.is_small_cluster()).then_some(phrase::NameTimeLeft)
 }
 
 /// Returns the maximum width of a monitor's label, with its typical and maximum heights.

@@ -5,6 +5,7 @@ use monscope_core::text::{Lang, Line, Phrase, thousandths};
 
 use super::label::{Detail, LabelContext, state_tone};
 use super::scene::{MonScene, Scene};
+use crate::phrase;
 use crate::wording::reword;
 
 /// The leader's label lists its quorum by name only if all monitor names total at most this many characters. Otherwise
@@ -17,17 +18,17 @@ pub(super) fn status_line(mon: &MonScene, detail: Detail, context: LabelContext<
         return Line::default();
     };
     if mon.paused {
-        return format_status(Phrase::LabelPaused, mon, context);
+        return format_status(phrase::LabelPaused, mon, context);
     }
 
     let has_timer = mon.timer.is_some_and(|timer| timer.at.is_some());
     let phrase = match (state, detail) {
         (State::Down, Detail::Full) => return down_reason_line(mon, context.lang),
         (State::Probing, _) if detail != Detail::Tiny => return probing_line(mon, context),
-        (State::Synchronizing, Detail::Full) => Some(Phrase::LabelCopies),
+        (State::Synchronizing, Detail::Full) => Some(phrase::LabelCopies),
         (State::Leader, _) => leader_phrase(mon, detail, context.scene),
-        (State::Peon, Detail::Full) if has_timer => Some(Phrase::LabelLease),
-        (State::Peon, Detail::Short) if has_timer => Some(Phrase::ShortLease),
+        (State::Peon, Detail::Full) if has_timer => Some(phrase::LabelLease),
+        (State::Peon, Detail::Short) if has_timer => Some(phrase::ShortLease),
         (State::Electing, _) => electing_phrase(mon, detail, has_timer, context),
         _ => None,
     };
@@ -37,7 +38,7 @@ pub(super) fn status_line(mon: &MonScene, detail: Detail, context: LabelContext<
 fn leader_phrase(mon: &MonScene, detail: Detail, scene: &Scene) -> Option<Phrase> {
     let is_stale = scene.annotations.is_outdated(mon.id) || (mon.active && !scene.is_working_leader(mon.id));
     if is_stale {
-        return Some(Phrase::LabelStale);
+        return Some(phrase::LabelStale);
     }
     if detail == Detail::Tiny {
         return None;
@@ -45,25 +46,25 @@ fn leader_phrase(mon: &MonScene, detail: Detail, scene: &Scene) -> Option<Phrase
 
     // Measure all names rather than only the quorum's, so that the widest label is known in advance.
     let names_length: usize = scene.monitors.iter().map(|monitor| monitor.name.len() + 1).sum();
-    Some(if names_length <= MAX_QUORUM_CHARS { Phrase::LabelQuorum } else { Phrase::LabelQuorumOf })
+    Some(if names_length <= MAX_QUORUM_CHARS { phrase::LabelQuorum } else { phrase::LabelQuorumOf })
 }
 
 fn electing_phrase(mon: &MonScene, detail: Detail, has_timer: bool, context: LabelContext<'_>) -> Option<Phrase> {
     if !mon.participating {
-        return Some(Phrase::LabelNoPart);
+        return Some(phrase::LabelNoPart);
     }
     if mon.electing_me {
         return match detail {
             Detail::Tiny if context.is_small_cluster() => None,
-            Detail::Tiny => Some(Phrase::TinyVotes),
-            Detail::Full if has_timer => Some(Phrase::LabelVotes),
-            _ => Some(Phrase::LabelVotesAlone),
+            Detail::Tiny => Some(phrase::TinyVotes),
+            Detail::Full if has_timer => Some(phrase::LabelVotes),
+            _ => Some(phrase::LabelVotesAlone),
         };
     }
     if mon.leader_acked.is_some() {
         return Some(voter_phrase(detail, has_timer));
     }
-    has_timer.then_some(Phrase::LabelWaits)
+    has_timer.then_some(phrase::LabelWaits)
 }
 
 /// Fills in the placeholders of any status phrase.
@@ -91,11 +92,11 @@ pub(super) fn time_left(mon: &MonScene, context: LabelContext<'_>) -> Option<Str
 /// Chooses a voter's status line. If only one fits, the time left matters more than the vote, which an arrow shows.
 const fn voter_phrase(detail: Detail, has_timer: bool) -> Phrase {
     match (detail, has_timer) {
-        (Detail::Full, true) => Phrase::LabelAcked,
-        (Detail::Short, true) => Phrase::ShortAcked,
-        (Detail::Full | Detail::Short, false) => Phrase::LabelAckedAlone,
-        (_, true) => Phrase::TinyTimeLeft,
-        (_, false) => Phrase::TinyAcked,
+        (Detail::Full, true) => phrase::LabelAcked,
+        (Detail::Short, true) => phrase::ShortAcked,
+        (Detail::Full | Detail::Short, false) => phrase::LabelAckedAlone,
+        (_, true) => phrase::TinyTimeLeft,
+        (_, false) => phrase::TinyAcked,
     }
 }
 
@@ -104,8 +105,8 @@ fn probing_line(mon: &MonScene, context: LabelContext<'_>) -> Line {
     let count = context.votes_needed().saturating_sub(mon.outside_quorum);
     let phrase = match count {
         0 => return Line::default(),
-        1 => Phrase::LabelNeedsReply,
-        _ => Phrase::LabelNeedsReplies,
+        1 => phrase::LabelNeedsReply,
+        _ => phrase::LabelNeedsReplies,
     };
     reword(phrase, context.hidden).with("count", count as u64).line(context.lang)
 }
@@ -116,11 +117,11 @@ fn down_reason_line(mon: &MonScene, lang: Lang) -> Line {
     };
 
     let phrase = if down.killed {
-        Phrase::LabelKilled
+        phrase::LabelKilled
     } else if down.since == Time::ZERO {
-        Phrase::LabelNotBooted
+        phrase::LabelNotBooted
     } else {
-        Phrase::LabelStopped
+        phrase::LabelStopped
     };
     phrase.with("at", thousandths(down.since.as_micros())).line(lang)
 }

@@ -1,9 +1,10 @@
 //! The legend of message glyphs in an exported image.
 
 use monscope_core::mon::Kind;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::scene::Scene;
+use crate::phrase;
 use crate::wording::kind_name;
 
 /// A representative message kind for each row of the legend.
@@ -50,7 +51,7 @@ const fn row_index(kind: Kind) -> usize {
 /// Returns the label of a legend row.
 pub(crate) fn word(row: Kind, lang: Lang) -> &'static str {
     match row {
-        Kind::Collect => lang.text(Phrase::KindPaxos),
+        Kind::Collect => lang.text(phrase::KindPaxos),
         row => kind_name(row, lang),
     }
 }

@@ -1,7 +1,6 @@
 //! Draws the links between monitors.
 
 use monscope_core::mon::{Kind, MonId, State};
-use monscope_core::text::Phrase;
 
 use super::display::{
     Link, MAX_MONITORS_WITH_ALL_LINKS, MAX_MONITORS_WITH_ALL_SCORES, StagePainter, angle_degrees, arrowhead,
@@ -11,6 +10,7 @@ use super::overlay_drawing::{link_score_box, score_text};
 use super::scene::Scene;
 use crate::draw::vector::vector_length;
 use crate::draw::{Pen, Point, Shape, glyph};
+use crate::phrase;
 use crate::wording::kind_name;
 
 pub(super) const INTACT_LINK_PEN: Pen = Pen::line("link", 1.25);
@@ -103,7 +103,7 @@ impl StagePainter<'_> {
 
         let mut name = self.link_name(sender, receiver, fault);
         if let Some(score) = self.scene.link_score(a, b) {
-            name = Phrase::ScoreOfLink.with("link", name).with("score", score_text(score)).text(self.lang);
+            name = phrase::ScoreOfLink.with("link", name).with("score", score_text(score)).text(self.lang);
         }
         Some(Link { a: sender, b: receiver, from, to, name, shapes })
     }
@@ -165,11 +165,11 @@ impl StagePainter<'_> {
     /// Returns a link's accessible name, which lists the ends in the same order whichever direction is cut.
     fn link_name(&self, sender: MonId, receiver: MonId, fault: Option<LinkFault>) -> String {
         let (phrase, drop_mask) = match fault.map(|fault| (fault.kind, fault.is_one_way)) {
-            Some((FaultKind::Cut, false)) => (Phrase::PageLinkCut, 0),
-            Some((FaultKind::Cut, true)) => (Phrase::PageLinkCutOneWay, 0),
-            Some((FaultKind::Filter(mask), false)) => (Phrase::PageLinkFilter, mask),
-            Some((FaultKind::Filter(mask), true)) => (Phrase::PageLinkFilterOneWay, mask),
-            None => (Phrase::PageLink, 0),
+            Some((FaultKind::Cut, false)) => (phrase::PageLinkCut, 0),
+            Some((FaultKind::Cut, true)) => (phrase::PageLinkCutOneWay, 0),
+            Some((FaultKind::Filter(mask), false)) => (phrase::PageLinkFilter, mask),
+            Some((FaultKind::Filter(mask), true)) => (phrase::PageLinkFilterOneWay, mask),
+            None => (phrase::PageLink, 0),
         };
         let is_dropped = |kind: &Kind| drop_mask & (1 << *kind as u32) != 0;
         let dropped_kinds: Vec<_> =

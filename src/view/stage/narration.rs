@@ -6,10 +6,11 @@ use monscope_core::player::Player;
 use monscope_core::player::phases::Focus;
 use monscope_core::scenario::Scripted;
 use monscope_core::sim::Action;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::scene::{ActionScene, Scene};
 use super::verdict::describe_past_action;
+use crate::phrase;
 use crate::wording::note::{Piece, pieces};
 
 impl Scene {
@@ -58,10 +59,10 @@ pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String
         describe_past_action(&ActionScene { at, action, by, unwritable: solution.blocked_duration }, scene, lang);
 
     let phrase = match (solution.elapsed, solution.blocked_duration) {
-        (Span::ZERO, _) => Phrase::TaskReachedAtOnce,
-        (_, Span::ZERO) => Phrase::TaskReached,
-        (elapsed, blocked) if blocked >= elapsed => Phrase::TaskReachedAllBlocked,
-        _ => Phrase::TaskReachedBlocked,
+        (Span::ZERO, _) => phrase::TaskReachedAtOnce,
+        (_, Span::ZERO) => phrase::TaskReached,
+        (elapsed, blocked) if blocked >= elapsed => phrase::TaskReachedAllBlocked,
+        _ => phrase::TaskReachedBlocked,
     };
     let elapsed_text = lang.span_fine(solution.elapsed);
     let blocked_text = lang.span_fine(solution.blocked_duration);

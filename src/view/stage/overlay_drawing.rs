@@ -11,6 +11,7 @@ use super::overlay::{LeaseStatus, MonitorOverlay, PaxosVersions};
 use super::scene::{MonScene, Scene};
 use crate::draw::text_width::text_width;
 use crate::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
+use crate::phrase;
 use crate::wording::signed_clock_offset;
 
 /// The height of each box below the ring, with its margins.
@@ -41,7 +42,7 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: LabelContex
     }
 
     if let Some(offset) = overlay.clock.filter(|offset| *offset != ClockOffset::ZERO) {
-        let phrase = choose_phrase(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse);
+        let phrase = choose_phrase(phrase::ClockOffsetLabel, phrase::ClockOffsetTerse);
         lines.push((phrase.with("offset", signed_clock_offset(offset, lang)).line(lang), None));
     }
 
@@ -64,7 +65,7 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: LabelContex
     }
 
     if is_up && let Some(score) = overlay.score {
-        let phrase = choose_phrase(Phrase::ScoreTotal, Phrase::ScoreTotalTerse);
+        let phrase = choose_phrase(phrase::ScoreTotal, phrase::ScoreTotalTerse);
         lines.push((phrase.with("score", score_text(score)).line(lang), None));
     }
     lines
@@ -83,14 +84,14 @@ fn has_room_for_gauges(overlay: MonitorOverlay, detail: Detail, context: LabelCo
 fn lease_line(lease: LeaseStatus, detail: Detail, is_abbreviated: bool, context: LabelContext<'_>) -> Line {
     let text = match lease {
         LeaseStatus::Valid(Some(expiry)) if detail == Detail::Full => {
-            Phrase::LeaseValidFor.with("left", context.lang.span_left(expiry.since(context.scene.now)))
+            phrase::LeaseValidFor.with("left", context.lang.span_left(expiry.since(context.scene.now)))
         }
-        LeaseStatus::Valid(_) => Phrase::LeaseValid.into(),
-        LeaseStatus::Expired if is_abbreviated => Phrase::LeaseExpiredTerse.into(),
-        LeaseStatus::Expired => Phrase::LeaseExpired.into(),
-        LeaseStatus::TimedOut if is_abbreviated => Phrase::LeaseTimedOutTerse.into(),
-        LeaseStatus::TimedOut => Phrase::LeaseTimedOut.into(),
-        LeaseStatus::None => Phrase::LeaseNone.into(),
+        LeaseStatus::Valid(_) => phrase::LeaseValid.into(),
+        LeaseStatus::Expired if is_abbreviated => phrase::LeaseExpiredTerse.into(),
+        LeaseStatus::Expired => phrase::LeaseExpired.into(),
+        LeaseStatus::TimedOut if is_abbreviated => phrase::LeaseTimedOutTerse.into(),
+        LeaseStatus::TimedOut => phrase::LeaseTimedOut.into(),
+        LeaseStatus::None => phrase::LeaseNone.into(),
     };
     text.toned_line(Tone::Peon, context.lang)
 }
@@ -98,9 +99,9 @@ fn lease_line(lease: LeaseStatus, detail: Detail, is_abbreviated: bool, context:
 /// Returns the lines for the committed Paxos version, and for the accepted one if there is one.
 fn version_lines(paxos: PaxosVersions, is_abbreviated: bool, lang: Lang) -> (Line, Option<Line>) {
     let (committed_phrase, accepted_phrase) = if is_abbreviated {
-        (Phrase::PaxosCommittedTerse, Phrase::PaxosAcceptedTerse)
+        (phrase::PaxosCommittedTerse, phrase::PaxosAcceptedTerse)
     } else {
-        (Phrase::PaxosCommitted, Phrase::PaxosAccepted)
+        (phrase::PaxosCommitted, phrase::PaxosAccepted)
     };
     let version_line = |phrase: Phrase, version: u64| phrase.with("version", version).toned_line(Tone::Electing, lang);
     let committed_line = version_line(committed_phrase, paxos.committed);
@@ -160,9 +161,9 @@ fn clock_warning_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shap
         return None;
     }
 
-    let name_of = |id| Some(Phrase::Mon.with("mon", &scene.mon(id)?.name).text(lang));
+    let name_of = |id| Some(phrase::Mon.with("mon", &scene.mon(id)?.name).text(lang));
     let names: Vec<String> = skewed_mons.iter().copied().filter_map(name_of).collect();
-    let full_line = Phrase::LogSkewFound.with("mons", lang.list(&names)).line(lang);
+    let full_line = phrase::LogSkewFound.with("mons", lang.list(&names)).line(lang);
     let line = if fits_in_footer(&full_line, layout) { full_line } else { Line::plain("MON_CLOCK_SKEW") };
 
     let center = footer_center(layout, scene.overlay.footer_rows());
@@ -185,8 +186,8 @@ fn monmap_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> 
             .line(lang)
     };
 
-    let full_line = format_line(Phrase::MonmapMembers);
-    let line = if fits_in_footer(&full_line, layout) { full_line } else { format_line(Phrase::MonmapCount) };
+    let full_line = format_line(phrase::MonmapMembers);
+    let line = if fits_in_footer(&full_line, layout) { full_line } else { format_line(phrase::MonmapCount) };
     Some(boxed_text(line, footer_center(layout, 1), TextStyle::new("ink", FONT_SIZE), FOOTER_PADDING))
 }
 

@@ -3,7 +3,7 @@
 
 use monscope_core::mon::{MonId, State};
 use monscope_core::scenario::{Concept, ConceptSet};
-use monscope_core::text::{Lang, Line, Phrase, Role, Tone};
+use monscope_core::text::{Lang, Line, Role, Tone};
 
 use super::layout::{Layout, Rect, StageViewport};
 use super::partition_layout::{PartitionSide, walls};
@@ -11,6 +11,7 @@ use super::scene::Scene;
 use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::draw::text_width::text_width;
 use crate::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
+use crate::phrase;
 use crate::wording::reword;
 
 const HATCH_SPACING: f32 = 10.0;
@@ -59,7 +60,7 @@ fn side_control(side: &PartitionSide, scene: &Scene, lang: Lang) -> Option<SideC
     let caption = caption_lines(side, scene, ConceptSet::EMPTY, lang).map(|line| line.text()).concat();
     Some(SideControl {
         member,
-        name: Phrase::SideFollow.with("names", names.join(" ")).with("caption", caption).text(lang),
+        name: phrase::SideFollow.with("names", names.join(" ")).with("caption", caption).text(lang),
         caption_bounds: side.caption_bounds,
         is_followed: scene.focus.side.contains(&member),
     })
@@ -74,7 +75,7 @@ pub(super) const fn caption_font_size(viewport: &StageViewport) -> f32 {
 }
 
 fn running_count_line(running_count: usize, member_count: usize, hidden: ConceptSet, lang: Lang) -> Line {
-    reword(Phrase::SideCount, hidden).with("running", running_count as u64).with("all", member_count as u64).line(lang)
+    reword(phrase::SideCount, hidden).with("running", running_count as u64).with("all", member_count as u64).line(lang)
 }
 
 /// Returns the width and height to reserve for a caption. Captions wrap to two lines if they would together exceed 75%
@@ -82,7 +83,7 @@ fn running_count_line(running_count: usize, member_count: usize, hidden: Concept
 pub(super) fn max_caption_size(viewport: &StageViewport, side_count: usize, monitor_count: usize, lang: Lang) -> Point {
     let size = caption_font_size(viewport);
     let width_of = |text: &str| text_width(text, size, true, viewport.text_scale);
-    let statuses = [Phrase::SideQuorum, Phrase::SideNoQuorum, Phrase::SideNoMajority];
+    let statuses = [phrase::SideQuorum, phrase::SideNoQuorum, phrase::SideNoMajority];
     let status_width = statuses.map(|status| width_of(lang.text(status))).into_iter().fold(0.0, f32::max);
     let count_width = width_of(&running_count_line(monitor_count, monitor_count, ConceptSet::EMPTY, lang).text());
 
@@ -103,11 +104,11 @@ fn caption_lines(side: &PartitionSide, scene: &Scene, hidden: ConceptSet, lang: 
     let member_count = members().count();
 
     let (status, tone) = if side.members.iter().any(|mon| scene.is_working_leader(*mon)) {
-        (Phrase::SideQuorum, Tone::Leader)
+        (phrase::SideQuorum, Tone::Leader)
     } else if running_count >= scene.votes_needed() {
-        (Phrase::SideNoQuorum, Tone::Electing)
+        (phrase::SideNoQuorum, Tone::Electing)
     } else {
-        (Phrase::SideNoMajority, Tone::Fault)
+        (phrase::SideNoMajority, Tone::Fault)
     };
     let mut status_line = Line::default();
     status_line.push(Role::Tone(tone), lang.text(reword(status, hidden)));
@@ -187,9 +188,9 @@ fn queued_count_line(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Line>
 
     let phrase = match (queued_count, is_exact) {
         (0, _) => return None,
-        (_, false) => Phrase::QueuedAtLeast,
-        (1, true) => Phrase::QueuedOne,
-        (_, true) => Phrase::QueuedMany,
+        (_, false) => phrase::QueuedAtLeast,
+        (1, true) => phrase::QueuedOne,
+        (_, true) => phrase::QueuedMany,
     };
     Some(phrase.with("count", queued_count).line(lang))
 }

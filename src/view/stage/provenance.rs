@@ -12,6 +12,7 @@ use super::layout::Layout;
 use super::links::{DEAD_LINK_PEN, INTACT_LINK_PEN};
 use super::scene::{MonScene, Scene};
 use crate::draw::{Form, Pen, Shape};
+use crate::phrase;
 
 /// Whether a fact about a real cluster was observed, was inferred, or is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,9 +30,9 @@ impl EvidenceLevel {
 
     pub const fn phrase(self) -> Phrase {
         match self {
-            Self::Observed => Phrase::RecordedInLog,
-            Self::Inferred => Phrase::RecordedConcluded,
-            Self::Unknown => Phrase::RecordedUnknown,
+            Self::Observed => phrase::RecordedInLog,
+            Self::Inferred => phrase::RecordedConcluded,
+            Self::Unknown => phrase::RecordedUnknown,
         }
     }
 }
@@ -50,11 +51,11 @@ impl Provenance {
     /// (inferred).
     pub(crate) const fn partial_state_label(self, state: Option<State>) -> Option<Phrase> {
         if self.is_only_out {
-            return Some(Phrase::RecordedOut);
+            return Some(phrase::RecordedOut);
         }
         match (state, self.level) {
-            (None, EvidenceLevel::Observed) => Some(Phrase::StatusInQuorum),
-            (None, EvidenceLevel::Inferred) => Some(Phrase::RecordedRunning),
+            (None, EvidenceLevel::Observed) => Some(phrase::StatusInQuorum),
+            (None, EvidenceLevel::Inferred) => Some(phrase::RecordedRunning),
             _ => None,
         }
     }
@@ -119,7 +120,7 @@ fn mark_provenance(monitor: &mut DrawnMonitor, mon: &MonScene, provenance: Prove
     monitor.name = painter.accessible_name(mon, state_text, provenance.is_rank_known);
     if mon.state.is_some() {
         let certainty = lang.text(provenance.level.phrase());
-        monitor.name = Phrase::RecordedKnownAs.with("what", &monitor.name).with("known", certainty).text(lang);
+        monitor.name = phrase::RecordedKnownAs.with("what", &monitor.name).with("known", certainty).text(lang);
     }
 
     let has_votes = monitor.label.ballot.is_some() || mon.leader_acked.is_some();
@@ -155,7 +156,7 @@ fn recorded_label(original: &Label, mon: &MonScene, provenance: Provenance, layo
 
     let mut lines: Vec<Line> = original.text_lines().map(|line| line.line.clone()).collect();
     if let Some(partial_state) = provenance.partial_state_label(mon.state) {
-        let phrase = if is_tiny && provenance.is_only_out { Phrase::RecordedOutShort } else { partial_state };
+        let phrase = if is_tiny && provenance.is_only_out { phrase::RecordedOutShort } else { partial_state };
         lines.truncate(1);
         lines.push(lang.plain(phrase));
     } else if !is_tiny {

@@ -9,18 +9,19 @@ use monscope_core::sim::Action;
 use monscope_core::text::{Lang, Phrase};
 
 use crate::panels::inspect::mon_down::time_added;
+use crate::phrase;
 use crate::wording::names::Names;
 
 /// Returns a sentence if the latest election, or its winner, could be different in another version of Ceph.
 pub fn release_caveat(player: &Player, lang: Lang) -> Option<String> {
     if player.outage_causes().next_back().is_some_and(|cause| is_clock_jump(player, cause)) {
-        return Some(lang.owned(Phrase::CaveatClockJump));
+        return Some(lang.owned(phrase::CaveatClockJump));
     }
     if is_elected_by_scores(player) {
         return connectivity_caveat(player.scenario().oldest_release()).map(|caveat| lang.owned(caveat));
     }
     let leader = leader_by_address(player)?;
-    Some(Phrase::CaveatRankByAddress.with("mon", Names { player, lang }.mon(leader)).text(lang))
+    Some(phrase::CaveatRankByAddress.with("mon", Names { player, lang }.mon(leader)).text(lang))
 }
 
 /// Returns the caveat for a search result in which a clock jump causes an election by `until`.
@@ -32,7 +33,7 @@ pub fn clock_jump_caveat(scenario: &Scenario, until: Time) -> Option<Phrase> {
 
     let mut player = Player::new(scenario.clone());
     player.advance_to(until);
-    player.outage_causes().any(|cause| is_clock_jump(&player, cause)).then_some(Phrase::CaveatClockJump)
+    player.outage_causes().any(|cause| is_clock_jump(&player, cause)).then_some(phrase::CaveatClockJump)
 }
 
 /// Whether `action` sets the clock of a monitor whose timers move with it, as they do before Quincy.

@@ -3,7 +3,7 @@
 //! Monitors stay in rank order, so a site has several regions if other monitors or a partition separate its members.
 
 use monscope_core::mon::MonId;
-use monscope_core::text::{Lang, Line, Phrase};
+use monscope_core::text::{Lang, Line};
 
 use super::label::{Detail, LabelContext, extent};
 use super::layout::{Layout, Rect, Spot, StageViewport};
@@ -14,6 +14,7 @@ use super::scene::Scene;
 use crate::draw::text_width::text_width;
 use crate::draw::vector::vector_length;
 use crate::draw::{Anchor, Form, Pen, Point, Shape, TextStyle, unit_vector};
+use crate::phrase;
 
 const FONT_SIZE: f32 = 12.0;
 const NAME_HALF_HEIGHT: f32 = 8.0;
@@ -41,7 +42,7 @@ impl SiteShapes {
             shapes.regions.extend(region_shape(&members, layout, padding));
 
             let name =
-                if layout.detail == Detail::Full { Phrase::MemberSite.with("site", site).text(lang) } else { site };
+                if layout.detail == Detail::Full { phrase::MemberSite.with("site", site).text(lang) } else { site };
             let half_width = text_width(&name, FONT_SIZE, true, viewport.text_scale) / 2.0 + 4.0;
             let cost = |bounds: &Rect| name_cost(*bounds, &members, &obstacles, layout);
             if let Some(bounds) = name_positions(&spots, half_width, padding, layout).min_by_key(cost) {

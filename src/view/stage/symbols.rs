@@ -15,6 +15,7 @@ use super::ring_layout::Ring;
 use super::scene::{DownScene, MonScene, Scene, TimerScene};
 use super::sites::{name_shapes, region_shape};
 use crate::draw::{Anchor, Shape, glyph, svg};
+use crate::phrase;
 use crate::wording::kind_name;
 
 /// The two monitors of each scene. A symbol shows the left one, or the space between them.
@@ -34,9 +35,9 @@ pub struct LegendSection {
 impl LegendSection {
     pub fn all(lang: Lang) -> [Self; 3] {
         [
-            Self::new(Phrase::LegendMonitors, (64, 54), monitor_symbols(lang)),
-            Self::new(Phrase::LegendNetwork, (64, 44), network_symbols(lang)),
-            Self::new(Phrase::LegendMessages, (24, 24), Kind::ALL.map(|kind| message_symbol(kind, lang)).into()),
+            Self::new(phrase::LegendMonitors, (64, 54), monitor_symbols(lang)),
+            Self::new(phrase::LegendNetwork, (64, 44), network_symbols(lang)),
+            Self::new(phrase::LegendMessages, (24, 24), Kind::ALL.map(|kind| message_symbol(kind, lang)).into()),
         ]
     }
 
@@ -58,20 +59,20 @@ fn monitor_symbols(lang: Lang) -> Vec<Symbol> {
     const TIMER: TimerScene =
         TimerScene { timer: Timer::Election, at: Some(Time::from_ms(3_000)), length: Span::from_secs(5) };
     let samples: [(Phrase, State, SceneEdit); 12] = [
-        (Phrase::LegendLeader, State::Leader, |_| ()),
-        (Phrase::LegendPeon, State::Peon, |scene| scene.monitors[0].rank = Some(Rank(1))),
-        (Phrase::LegendElecting, State::Electing, |_| ()),
-        (Phrase::LegendProbing, State::Probing, |_| ()),
-        (Phrase::LegendSynchronizing, State::Synchronizing, |_| ()),
-        (Phrase::LegendKilled, State::Down, |scene| {
+        (phrase::LegendLeader, State::Leader, |_| ()),
+        (phrase::LegendPeon, State::Peon, |scene| scene.monitors[0].rank = Some(Rank(1))),
+        (phrase::LegendElecting, State::Electing, |_| ()),
+        (phrase::LegendProbing, State::Probing, |_| ()),
+        (phrase::LegendSynchronizing, State::Synchronizing, |_| ()),
+        (phrase::LegendKilled, State::Down, |scene| {
             scene.monitors[0].down = Some(DownScene { since: Time::ZERO, killed: true })
         }),
-        (Phrase::LabelPaused, State::Peon, |scene| scene.monitors[0].paused = true),
-        (Phrase::LegendExited, State::Electing, |scene| scene.monitors[0].participating = false),
-        (Phrase::LabelOutdated, State::Leader, |scene| scene.annotations.outdated_leaders.push(LEFT)),
-        (Phrase::LegendOutside, State::Probing, |scene| scene.monitors[0].rank = None),
-        (Phrase::LegendUnknown, State::Down, |scene| scene.monitors[0].state = None),
-        (Phrase::LegendTimer, State::Electing, |scene| scene.monitors[0].timer = Some(TIMER)),
+        (phrase::LabelPaused, State::Peon, |scene| scene.monitors[0].paused = true),
+        (phrase::LegendExited, State::Electing, |scene| scene.monitors[0].participating = false),
+        (phrase::LabelOutdated, State::Leader, |scene| scene.annotations.outdated_leaders.push(LEFT)),
+        (phrase::LegendOutside, State::Probing, |scene| scene.monitors[0].rank = None),
+        (phrase::LegendUnknown, State::Down, |scene| scene.monitors[0].state = None),
+        (phrase::LegendTimer, State::Electing, |scene| scene.monitors[0].timer = Some(TIMER)),
     ];
     let draw = |(label, state, edit)| {
         let (mut picture, moving) = draw_sample([state; 2], edit, 0.0, lang);
@@ -85,21 +86,21 @@ fn monitor_symbols(lang: Lang) -> Vec<Symbol> {
         LabelPosition { y: -5.0, side: Anchor::Middle, ..LabelPosition::default() },
         &Scene::default(),
     );
-    samples.into_iter().map(draw).chain([(votes, lang.owned(Phrase::LegendVotes))]).collect()
+    samples.into_iter().map(draw).chain([(votes, lang.owned(phrase::LegendVotes))]).collect()
 }
 
 fn network_symbols(lang: Lang) -> Vec<Symbol> {
     let quorum = [State::Peon, State::Leader];
     let idle = [State::Probing; 2];
     let samples: [(Phrase, [State; 2], SceneEdit); 6] = [
-        (Phrase::LegendFollows, quorum, |_| ()),
-        (Phrase::LegendVoted, [State::Electing; 2], |_| ()),
-        (Phrase::LegendRenewal, idle, |scene| {
+        (phrase::LegendFollows, quorum, |_| ()),
+        (phrase::LegendVoted, [State::Electing; 2], |_| ()),
+        (phrase::LegendRenewal, idle, |scene| {
             scene.annotations.renewals.push(LeaseRenewal { leader: LEFT, peon: RIGHT, at: Time::ZERO })
         }),
-        (Phrase::LegendCut, idle, |scene| scene.cuts = vec![(LEFT, RIGHT), (RIGHT, LEFT)]),
-        (Phrase::LegendCutOneWay, idle, |scene| scene.cuts.push((LEFT, RIGHT))),
-        (Phrase::LegendFilter, idle, |scene| scene.filters = vec![(LEFT, RIGHT, 1), (RIGHT, LEFT, 1)]),
+        (phrase::LegendCut, idle, |scene| scene.cuts = vec![(LEFT, RIGHT), (RIGHT, LEFT)]),
+        (phrase::LegendCutOneWay, idle, |scene| scene.cuts.push((LEFT, RIGHT))),
+        (phrase::LegendFilter, idle, |scene| scene.filters = vec![(LEFT, RIGHT, 1), (RIGHT, LEFT, 1)]),
     ];
     let draw = |(label, states, edit)| {
         let (mut picture, moving) = draw_sample(states, edit, 48.0, lang);
@@ -111,9 +112,9 @@ fn network_symbols(lang: Lang) -> Vec<Symbol> {
     let site_name = name_shapes(Line::plain("dc1"), Rect { left: -17.0, top: -8.0, right: 17.0, bottom: 8.0 });
     let site = region_shape(&[LEFT, RIGHT], &sample_layout(10.0), 20.0).into_iter().chain(site_name);
     let regions = [
-        (wall.into(), Phrase::LegendPartition),
-        (quorum_picture.back, Phrase::SideQuorum),
-        (site.collect(), Phrase::LegendSite),
+        (wall.into(), phrase::LegendPartition),
+        (quorum_picture.back, phrase::SideQuorum),
+        (site.collect(), phrase::LegendSite),
     ];
 
     samples.into_iter().map(draw).chain(regions).map(|(shapes, label)| (shapes, lang.owned(label))).collect()
@@ -121,27 +122,27 @@ fn network_symbols(lang: Lang) -> Vec<Symbol> {
 
 fn message_symbol(kind: Kind, lang: Lang) -> Symbol {
     let meaning = match kind {
-        Kind::Probe => Phrase::LegendProbe,
-        Kind::ProbeReply => Phrase::LegendProbeReply,
-        Kind::Propose => Phrase::LegendPropose,
-        Kind::Ack => Phrase::LegendAck,
-        Kind::Victory => Phrase::LegendVictory,
-        Kind::Nak => Phrase::LegendNak,
-        Kind::Collect => Phrase::LegendCollect,
-        Kind::Last => Phrase::LegendLast,
-        Kind::Begin => Phrase::LegendBegin,
-        Kind::Accept => Phrase::LegendAccept,
-        Kind::Commit => Phrase::LegendCommit,
-        Kind::Lease => Phrase::LegendLease,
-        Kind::LeaseAck => Phrase::LegendLeaseAck,
-        Kind::Sync => Phrase::LegendSync,
-        Kind::Join => Phrase::LegendJoin,
-        Kind::Forward => Phrase::LegendForward,
-        Kind::Route => Phrase::LegendRoute,
-        Kind::Ping => Phrase::LegendPing,
+        Kind::Probe => phrase::LegendProbe,
+        Kind::ProbeReply => phrase::LegendProbeReply,
+        Kind::Propose => phrase::LegendPropose,
+        Kind::Ack => phrase::LegendAck,
+        Kind::Victory => phrase::LegendVictory,
+        Kind::Nak => phrase::LegendNak,
+        Kind::Collect => phrase::LegendCollect,
+        Kind::Last => phrase::LegendLast,
+        Kind::Begin => phrase::LegendBegin,
+        Kind::Accept => phrase::LegendAccept,
+        Kind::Commit => phrase::LegendCommit,
+        Kind::Lease => phrase::LegendLease,
+        Kind::LeaseAck => phrase::LegendLeaseAck,
+        Kind::Sync => phrase::LegendSync,
+        Kind::Join => phrase::LegendJoin,
+        Kind::Forward => phrase::LegendForward,
+        Kind::Route => phrase::LegendRoute,
+        Kind::Ping => phrase::LegendPing,
     };
     let glyph = glyph::of(kind);
-    let label = Phrase::LegendMessage.with("kind", kind_name(kind, lang)).with("meaning", lang.text(meaning));
+    let label = phrase::LegendMessage.with("kind", kind_name(kind, lang)).with("meaning", lang.text(meaning));
     (vec![Shape::path(glyph.pen(), glyph.path, [0.0, 0.0, 0.0, 1.0])], label.text(lang))
 }
 

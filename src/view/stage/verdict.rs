@@ -7,6 +7,7 @@ use monscope_core::sim::Action;
 use monscope_core::text::{Lang, Line, LocalizedText, Phrase, Role, Tone, rounded_seconds};
 
 use super::scene::{ActionScene, MonScene, Scene};
+use crate::phrase;
 use crate::wording::action_text::{ActionForm, describe_action};
 use crate::wording::{number_word, reword, reword_message};
 
@@ -35,7 +36,7 @@ pub struct Verdict {
 impl Verdict {
     /// Appends a sentence to the second line, which a phone also shows. That line does not always end in a period.
     pub(crate) fn add_sentence(&mut self, sentence: &str, lang: Lang) {
-        let separator = lang.text(Phrase::VerdictStop);
+        let separator = lang.text(phrase::VerdictStop);
         if let Some(last_span) = self.line.0.pop() {
             let text = last_span.text.trim_end().trim_end_matches(separator.trim_end());
             self.line.push(last_span.role, text);
@@ -58,16 +59,16 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
 
     let startup = startup_status(scene, now);
     if startup == Some(StartupStatus::NotStarted) {
-        return Verdict { headline: lang.plain(Phrase::VerdictNotStarted), ..Verdict::default() };
+        return Verdict { headline: lang.plain(phrase::VerdictNotStarted), ..Verdict::default() };
     }
 
     // A cluster that has been blocked since time zero is still waiting for its first quorum, which has other headlines.
     let outage_start = scene.unwritable_since.filter(|since| *since > Time::ZERO);
     let phrase = match outage_start {
-        Some(_) if lacks_majority(scene) => Phrase::VerdictNoQuorum,
-        Some(_) => Phrase::VerdictNone,
-        None if startup.is_some() => Phrase::VerdictStarting,
-        None => Phrase::VerdictNoneYet,
+        Some(_) if lacks_majority(scene) => phrase::VerdictNoQuorum,
+        Some(_) => phrase::VerdictNone,
+        None if startup.is_some() => phrase::VerdictStarting,
+        None => phrase::VerdictNoneYet,
     };
     Verdict {
         headline: LocalizedText::from(reword(phrase, scene.hidden)).line(lang),
@@ -111,11 +112,11 @@ pub(crate) fn lacks_majority(scene: &Scene) -> bool {
 /// Formats the duration of an outage: `for 3.0 s`.
 pub(crate) fn outage_duration_line(since: Option<Time>, now: Time, lang: Lang) -> Line {
     let duration_text = since.and_then(|since| format_nonzero_span(now.since(since), lang));
-    duration_text.map(|duration_text| Phrase::VerdictFor.with("span", &duration_text).line(lang)).unwrap_or_default()
+    duration_text.map(|duration_text| phrase::VerdictFor.with("span", &duration_text).line(lang)).unwrap_or_default()
 }
 
 pub(crate) fn leader_headline(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
-    leader_line(reword(Phrase::VerdictLeader, scene.hidden), leader, lang)
+    leader_line(reword(phrase::VerdictLeader, scene.hidden), leader, lang)
 }
 
 fn leader_line(phrase: Phrase, mon: &MonScene, lang: Lang) -> Line {
@@ -132,7 +133,7 @@ pub(crate) fn membership_line(scene: &Scene, leader: &MonScene, lang: Lang) -> L
 pub(crate) fn quorum_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
     let builder = VerdictBuilder { scene, lang };
     let detail = match builder.absent_members(leader).find(|mon| builder.is_stale_leader(mon)) {
-        Some(stale_leader) => Some(leader_line(reword(Phrase::VerdictLost, scene.hidden), stale_leader, lang)),
+        Some(stale_leader) => Some(leader_line(reword(phrase::VerdictLost, scene.hidden), stale_leader, lang)),
         None => builder.describe_absent_members(leader),
     };
     builder.describe_quorum(leader, detail)
@@ -180,8 +181,8 @@ impl VerdictBuilder<'_> {
 
         let leaders = ids.iter().filter_map(|id| self.scene.mon(*id));
         let quorums = leaders.map(|leader| self.scene.names_of(leader.quorum)).collect::<Vec<_>>().join(" | ");
-        let headline = Phrase::VerdictSeveralLeaders.with("number", number_word(ids.len(), self.lang));
-        Some((headline.line(self.lang), self.line(Phrase::VerdictQuorums.with("quorums", quorums))))
+        let headline = phrase::VerdictSeveralLeaders.with("number", number_word(ids.len(), self.lang));
+        Some((headline.line(self.lang), self.line(phrase::VerdictQuorums.with("quorums", quorums))))
     }
 
     /// Returns the headline and detail line if `leader` and one other monitor both won the same epoch.
@@ -193,9 +194,9 @@ impl VerdictBuilder<'_> {
             return None;
         }
 
-        let headline = Phrase::VerdictBothWon.with("mons", self.format_names(&winners)).with("epoch", u64::from(epoch));
+        let headline = phrase::VerdictBothWon.with("mons", self.format_names(&winners)).with("epoch", u64::from(epoch));
         let quorum = self.scene.names_of(leader.quorum);
-        let line = Phrase::VerdictOnlyQuorum.with("mon", &leader.name).with("quorum", quorum);
+        let line = phrase::VerdictOnlyQuorum.with("mon", &leader.name).with("quorum", quorum);
         Some((self.line(headline), self.line(line)))
     }
 
@@ -209,11 +210,11 @@ impl VerdictBuilder<'_> {
     /// Lists the quorum, followed by `detail` as a second sentence.
     fn describe_quorum(&self, leader: &MonScene, detail: Option<Line>) -> Line {
         let names = self.scene.names_of(leader.quorum);
-        let phrase = if names.len() <= MAX_QUORUM_CHARS { Phrase::VerdictQuorum } else { Phrase::VerdictQuorumOf };
+        let phrase = if names.len() <= MAX_QUORUM_CHARS { phrase::VerdictQuorum } else { phrase::VerdictQuorumOf };
         let mut line = self.line(phrase.with("quorum", names).with("n", leader.quorum.len() as u64));
         if let Some(detail) = detail {
             if !line.is_empty() {
-                line.push(Role::Plain, self.lang.text(Phrase::VerdictStop));
+                line.push(Role::Plain, self.lang.text(phrase::VerdictStop));
             }
             line.append(&detail);
         }
@@ -229,14 +230,14 @@ impl VerdictBuilder<'_> {
         let absent: Vec<&MonScene> = self.absent_members(leader).collect();
         let phrase = match absent.len() {
             0 => return None,
-            1 => Phrase::VerdictOutsideOne,
-            _ => Phrase::VerdictOutside,
+            1 => phrase::VerdictOutsideOne,
+            _ => phrase::VerdictOutside,
         };
         Some(self.line(phrase.with("mons", self.format_names(&absent))))
     }
 
     fn format_names(&self, mons: &[&MonScene]) -> String {
-        let format_name = |mon: &&MonScene| Phrase::Mon.with("mon", &mon.name).text(self.lang);
+        let format_name = |mon: &&MonScene| phrase::Mon.with("mon", &mon.name).text(self.lang);
         self.lang.list(&mons.iter().map(format_name).collect::<Vec<_>>())
     }
 
@@ -245,7 +246,7 @@ impl VerdictBuilder<'_> {
         let members = self.scene.monitors.iter().filter(|mon| mon.rank.is_some());
         let running_count = members.clone().filter(|mon| mon.state != Some(State::Down) && !mon.paused).count();
         let member_count = members.count() as u64;
-        let phrase = if running_count == 0 { Phrase::VerdictNothingRuns } else { Phrase::VerdictTooFew };
+        let phrase = if running_count == 0 { phrase::VerdictNothingRuns } else { phrase::VerdictTooFew };
         let needed_count = self.scene.votes_needed() as u64;
         self.line(phrase.with("need", needed_count).with("all", member_count).with("up", running_count as u64))
     }
@@ -256,7 +257,7 @@ impl VerdictBuilder<'_> {
         let Some(&(a, b)) = splits.first() else { return Line::default() };
 
         let first_pair: Vec<_> = [a, b].into_iter().filter_map(|id| self.scene.mon(id)).collect();
-        let phrase = if splits.len() == 1 { Phrase::VerdictSplit } else { Phrase::VerdictSplits };
+        let phrase = if splits.len() == 1 { phrase::VerdictSplit } else { phrase::VerdictSplits };
         phrase.with("mons", self.format_names(&first_pair)).with("n", splits.len() as u64).line(self.lang)
     }
 
@@ -275,8 +276,8 @@ impl VerdictBuilder<'_> {
         let total_text = if repeats_headline { None } else { format_nonzero_span(total_blocked_time, self.lang) };
 
         let phrase = match total_text {
-            Some(_) => Phrase::VerdictBecauseAll,
-            None => Phrase::VerdictBecause,
+            Some(_) => phrase::VerdictBecauseAll,
+            None => phrase::VerdictBecause,
         };
         phrase
             .with("span", total_text.as_deref().unwrap_or_default())
@@ -288,8 +289,8 @@ impl VerdictBuilder<'_> {
 /// Describes a past action as a clause: `you killed mon.a`.
 pub(crate) fn describe_past_action(past_action: &ActionScene, scene: &Scene, lang: Lang) -> String {
     let actor = lang.text(match past_action.by {
-        By::User => Phrase::WhoYou,
-        By::Author => Phrase::WhoScript,
+        By::User => phrase::WhoYou,
+        By::Author => phrase::WhoScript,
     });
     let name_of = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
     describe_action(&past_action.action, &name_of, ActionForm::Past { who: actor }, lang)

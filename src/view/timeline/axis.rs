@@ -2,13 +2,14 @@
 //! labeled with their duration.
 
 use monscope_core::mon::{Span, Time};
-use monscope_core::text::{Phrase, push_fixed};
+use monscope_core::text::push_fixed;
 
 use super::picture::{LabelStyle, Layer, Picture};
 use super::scale::{Part, SUB};
 use super::{TimelineView, XRange};
 use crate::draw::Anchor;
 use crate::draw::text_width::text_width;
+use crate::phrase;
 
 /// The minimum distance between labeled ticks, in pixels.
 const MIN_LABEL_SPACING: f32 = 84.0;
@@ -91,7 +92,7 @@ impl TimelineView<'_> {
             picture.add_stroke(Layer::Axis, [x, y, x, y + 5.0]);
 
             let seconds = self.scale.time(tick_index * tick_spacing).as_micros() / 1_000_000;
-            let label = Phrase::Seconds.with("n", seconds).text(self.lang);
+            let label = phrase::Seconds.with("n", seconds).text(self.lang);
             let half_width = text_width(&label, 11.0, false, self.viewport.text_scale) / 2.0;
             if self.is_visible(x - half_width, x + half_width) {
                 picture.add_text((x, y + 15.0), Anchor::Middle, LabelStyle::Tick, label);
@@ -183,7 +184,7 @@ impl TimelineView<'_> {
     /// Draws a tick and its label, unless the label would extend beyond `min_x..max_x`.
     fn draw_labeled_tick(&self, picture: &mut Picture, at: Time, step: Span, (min_x, max_x): XRange) {
         let (x, y) = (self.x(at), self.heights.axis());
-        let label = Phrase::Seconds.with("n", format_seconds(at, step)).text(self.lang);
+        let label = phrase::Seconds.with("n", format_seconds(at, step)).text(self.lang);
         let half_width = text_width(&label, 11.0, false, self.viewport.text_scale) / 2.0 + 3.0;
         // Shift the label at time zero to the right, so that the left edge does not cut it off.
         let center_x = if at == Time::ZERO { x + half_width } else { x };
@@ -223,7 +224,7 @@ impl TimelineView<'_> {
         }
 
         let duration_text = self.lang.span_left(part.to.since(part.from));
-        let label = Phrase::StripLater.with("span", &duration_text).text(self.lang);
+        let label = phrase::StripLater.with("span", &duration_text).text(self.lang);
         let label_width = text_width(&label, 11.0, false, self.viewport.text_scale) + 6.0;
         (label_width < width).then_some((label, label_width))
     }

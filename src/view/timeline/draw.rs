@@ -2,13 +2,13 @@
 
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::scenario::Concept;
-use monscope_core::text::Phrase;
 
 use super::facts::Step;
 use super::picture::{LabelStyle, Layer, Picture};
 use super::{FOOTER_HEIGHT, RelatedEvents, Style, TimelineView, XRange};
 use crate::draw::Anchor;
 use crate::draw::text_width::text_width;
+use crate::phrase;
 
 /// The extra width in pixels that is drawn to the left of the requested range of a lane.
 const LANE_OVERSCAN: f32 = 30.0;
@@ -165,7 +165,7 @@ impl TimelineView<'_> {
             picture.add_stroke(Layer::Leader, [left, heights.top, (right - left).max(0.0), heights.pitch]);
 
             let Some(name) = self.leader_name(term_start) else { continue };
-            let label = Phrase::RecordedLeader.with("mon", name).text(self.lang);
+            let label = phrase::RecordedLeader.with("mon", name).text(self.lang);
             if text_width(&label, 11.0, true, self.viewport.text_scale) + 10.0 < right - left {
                 let position = (left + 5.0, heights.lane(MonId(0)) + 4.0);
                 picture.add_text(position, Anchor::Start, LabelStyle::EpochLeader, label);
@@ -212,10 +212,10 @@ impl TimelineView<'_> {
         let labels = match duration {
             Some(duration) => {
                 let duration_text = self.lang.span(duration);
-                let full_label = Phrase::StripOutage.with("span", &duration_text).text(self.lang);
+                let full_label = phrase::StripOutage.with("span", &duration_text).text(self.lang);
                 [full_label, duration_text]
             }
-            None => [self.lang.owned(Phrase::StripOutageNow), String::new()],
+            None => [self.lang.owned(phrase::StripOutageNow), String::new()],
         };
 
         let (left, right) = self.clip_to_viewport(x_range);

@@ -4,11 +4,12 @@ use monscope_core::mon::{ElectionRule, MonId, Rank, Span, State, Time};
 use monscope_core::player::{LeaderTerm, Player, is_mark};
 use monscope_core::scenario::By;
 use monscope_core::sim::{Action, Event, EventId, EventKind, MARKS_KEPT, World};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::Notes;
 use super::facts::{Delivery, Facts, Flight, Landmark, MarkKind, Step};
 use super::scale::Folding;
+use crate::phrase;
 use crate::stage::narration::lane_count;
 use crate::stage::verdict::STARTUP_DEADLINE;
 use crate::wording::action_text::{ActionForm, describe_action};
@@ -227,7 +228,7 @@ fn monitor_name(player: &Player, mon: MonId) -> &str {
 
 fn victory_label(player: &Player, event: &Event, lang: Lang) -> String {
     let names = quorum_names(player, event).filter(|names| names.len() <= MAX_QUORUM_CHARS);
-    let phrase = if names.is_some() { Phrase::StripLeads } else { Phrase::StripLeadsMany };
+    let phrase = if names.is_some() { phrase::StripLeads } else { phrase::StripLeadsMany };
     reword(phrase, player.hidden())
         .with("mon", event.mon.map_or("?", |mon| monitor_name(player, mon)))
         .with("quorum", names.unwrap_or_default())
@@ -240,8 +241,8 @@ fn action_label(player: &Player, event: &Event, lang: Lang) -> String {
         return String::new();
     };
     let actor = lang.text(match entry.by {
-        By::User => Phrase::WhoYou,
-        By::Author => Phrase::WhoScript,
+        By::User => phrase::WhoYou,
+        By::Author => phrase::WhoScript,
     });
     describe_action(&entry.action, &|mon| monitor_name(player, *mon), ActionForm::Past { who: actor }, lang)
 }
@@ -257,9 +258,9 @@ impl Notes for Player {
             MarkKind::Violation => {
                 let property = event.violated_property();
                 let id = property.map_or("?", |property| property.id());
-                Phrase::MarkViolation.with("what", id).text(lang)
+                phrase::MarkViolation.with("what", id).text(lang)
             }
-            MarkKind::End => lang.owned(Phrase::LogExits),
+            MarkKind::End => lang.owned(phrase::LogExits),
         }
     }
 }

@@ -9,9 +9,10 @@ use monscope_core::player::episodes::conclusion::Outcome;
 use monscope_core::player::lead_in::SETTLE_TIME;
 use monscope_core::player::phases::{Phase, PhaseKind, Phases};
 use monscope_core::scenario::ConceptSet;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use crate::episodes::capitalize;
+use crate::phrase;
 use crate::wording::reword;
 
 /// The duration first assumed for a segment whose end is unknown. The duration doubles whenever the segment outlasts
@@ -36,12 +37,12 @@ impl SegmentKind {
         let text = |phrase| lang.owned(reword(phrase, hidden));
         match self {
             Self::Phase(kind) => text(kind.label()),
-            Self::Rounds(1) => text(Phrase::EpisodeOneRound),
-            Self::Rounds(count) => Phrase::EpisodeRounds.with("n", count as u64).text(lang),
-            Self::Rest(Outcome::Quorum) => text(Phrase::PhaseQuorum),
-            Self::Rest(Outcome::SeveralLeaders) => text(Phrase::PhaseSeveralLeaders),
-            Self::Rest(Outcome::NoQuorum) => capitalize(text(Phrase::EpisodeNoQuorum), lang),
-            Self::Rest(Outcome::RepeatedElections) => capitalize(text(Phrase::EpisodeRepeated), lang),
+            Self::Rounds(1) => text(phrase::EpisodeOneRound),
+            Self::Rounds(count) => phrase::EpisodeRounds.with("n", count as u64).text(lang),
+            Self::Rest(Outcome::Quorum) => text(phrase::PhaseQuorum),
+            Self::Rest(Outcome::SeveralLeaders) => text(phrase::PhaseSeveralLeaders),
+            Self::Rest(Outcome::NoQuorum) => capitalize(text(phrase::EpisodeNoQuorum), lang),
+            Self::Rest(Outcome::RepeatedElections) => capitalize(text(phrase::EpisodeRepeated), lang),
             Self::Rest(Outcome::Undecided) => String::new(),
         }
     }

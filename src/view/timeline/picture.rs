@@ -1,13 +1,14 @@
 //! The timeline's geometry, grouped by layer so that the painter sets up each pen only once.
 
 use monscope_core::mon::{Kind, MonId, State};
-use monscope_core::text::{Line, Phrase};
+use monscope_core::text::Line;
 
 use super::TimelineView;
 use crate::draw::glyph::CROWN;
 use crate::draw::svg::tenths;
 use crate::draw::text_width::{text_width, truncate_start};
 use crate::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
+use crate::phrase;
 
 /// A group of shapes that share a pen. The variants are in drawing order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -307,7 +308,7 @@ impl TimelineView<'_> {
     /// Returns a monitor's name as it fits in the name column: without `mon.` and truncated, if necessary.
     fn lane_name(&self, name: &str, font: TextStyle) -> Line {
         let fits = |text: &str| text_width(text, font.size, false, self.viewport.text_scale) <= GUTTER - 10.0;
-        let full_name = Phrase::Mon.with("mon", name).text(self.lang);
+        let full_name = phrase::Mon.with("mon", name).text(self.lang);
         Line::plain(if fits(&full_name) { full_name } else { truncate_start(name, fits) })
     }
 }

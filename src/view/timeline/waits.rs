@@ -13,6 +13,7 @@ use super::picture::{LabelStyle, Layer, Picture};
 use super::{FOOTER_HEIGHT, Facts, Style, TWO_LINE_FOOTER_HEIGHT, TimelineView, XRange};
 use crate::draw::Anchor;
 use crate::draw::text_width::text_width;
+use crate::phrase;
 use crate::wording::reword;
 
 /// The minimum duration of a wait that is shown on the timeline.
@@ -225,7 +226,7 @@ impl TimelineView<'_> {
         }
 
         let prefix_duration =
-            |reason: &String| Phrase::WaitLabel.with("span", &duration_text).with("reason", reason).text(self.lang);
+            |reason: &String| phrase::WaitLabel.with("span", &duration_text).with("reason", reason).text(self.lang);
         if let Some(label) = reasons.iter().map(prefix_duration).chain([duration_text.clone()]).find(fits) {
             picture.add_text((center_x, y + 14.0), Anchor::Middle, LabelStyle::Wait, label);
         }
@@ -235,18 +236,18 @@ impl TimelineView<'_> {
     fn wait_reasons(&self, wait: &Wait) -> Vec<String> {
         let format_name = |mon: &MonId| {
             let name = self.facts.names.get(mon.index()).map_or("?", String::as_str);
-            Phrase::Mon.with("mon", name).text(self.lang)
+            phrase::Mon.with("mon", name).text(self.lang)
         };
         let missing_names: Vec<String> = wait.missing.iter().map(format_name).collect();
 
         let phrases: &[Phrase] = match (wait.timer, missing_names.len()) {
-            (Timer::LeaseTimeout, _) => &[Phrase::WaitLease, Phrase::WaitLeaseShort, Phrase::WaitLeaseWord],
-            (Timer::Election, 0) => &[Phrase::WaitElection, Phrase::WaitElectionShort, Phrase::WaitElectionWord],
-            (Timer::Election, 1) => &[Phrase::WaitVote, Phrase::WaitElectionShort, Phrase::WaitElectionWord],
-            (Timer::Election, _) => &[Phrase::WaitVotes, Phrase::WaitElectionShort, Phrase::WaitElectionWord],
-            (Timer::Probe, _) => &[Phrase::WaitProbe, Phrase::WaitProbeShort],
+            (Timer::LeaseTimeout, _) => &[phrase::WaitLease, phrase::WaitLeaseShort, phrase::WaitLeaseWord],
+            (Timer::Election, 0) => &[phrase::WaitElection, phrase::WaitElectionShort, phrase::WaitElectionWord],
+            (Timer::Election, 1) => &[phrase::WaitVote, phrase::WaitElectionShort, phrase::WaitElectionWord],
+            (Timer::Election, _) => &[phrase::WaitVotes, phrase::WaitElectionShort, phrase::WaitElectionWord],
+            (Timer::Probe, _) => &[phrase::WaitProbe, phrase::WaitProbeShort],
             (_, 0) => return Vec::new(),
-            _ => &[Phrase::WaitAnswer, Phrase::WaitAnswerShort],
+            _ => &[phrase::WaitAnswer, phrase::WaitAnswerShort],
         };
         let name_list = self.lang.list(&missing_names);
         phrases

@@ -3,8 +3,9 @@
 use monscope_core::mon::{ClockOffset, MonId, Span};
 use monscope_core::scenario::action_phrases;
 use monscope_core::sim::{Action, How, MessageOp, MessageRef, Share};
-use monscope_core::text::{Lang, Phrase, push_fixed};
+use monscope_core::text::{Lang, push_fixed};
 
+use crate::phrase;
 use crate::wording::kind_name;
 
 /// The grammatical form in which an action is described.
@@ -44,7 +45,7 @@ pub fn describe_action<'n>(
 
     match action {
         Action::Cut { how: How::Reset, .. } | Action::Partition { how: How::Reset, .. } => {
-            Phrase::ByReset.with("what", &text).text(lang)
+            phrase::ByReset.with("what", &text).text(lang)
         }
         _ => text,
     }
@@ -52,7 +53,7 @@ pub fn describe_action<'n>(
 
 /// Formats the object of an action: its monitors, its message, or the setting that it applies.
 fn format_target<'n>(action: &Action, name_of: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
-    let format_mon_name = |id: MonId| Phrase::Mon.with("mon", name_of(&id)).text(lang);
+    let format_mon_name = |id: MonId| phrase::Mon.with("mon", name_of(&id)).text(lang);
     match action {
         Action::Partition { groups, .. } => format_groups(groups, name_of),
         Action::Latency { range, .. } => format_latency_range(*range, lang),
@@ -66,8 +67,8 @@ fn format_target<'n>(action: &Action, name_of: &dyn Fn(&MonId) -> &'n str, lang:
 /// Formats an action's count or duration. Empty if it has neither.
 fn format_amount(action: &Action, lang: Lang) -> String {
     match action {
-        Action::Commit { count: 1, .. } => lang.owned(Phrase::OneCommit),
-        Action::Commit { count, .. } => Phrase::Commits.with("n", u64::from(*count)).text(lang),
+        Action::Commit { count: 1, .. } => lang.owned(phrase::OneCommit),
+        Action::Commit { count, .. } => phrase::Commits.with("n", u64::from(*count)).text(lang),
         Action::Message { op: MessageOp::Delay(span), .. } => lang.span_fine(*span),
         Action::Clock { offset, .. } => lang.span_fine(offset.distance(ClockOffset::ZERO)),
         _ => String::new(),
@@ -76,7 +77,7 @@ fn format_amount(action: &Action, lang: Lang) -> String {
 
 /// Identifies a message as scenarios do, by its type, ordinal and link: `propose #3 a → b`.
 fn format_message<'n>(message: &MessageRef, name_of: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
-    Phrase::OneMessage
+    phrase::OneMessage
         .with("kind", kind_name(message.kind, lang))
         .with("n", u64::from(message.ordinal))
         .with("from", name_of(&message.from))
@@ -91,7 +92,7 @@ pub(crate) fn format_latency_range((min_latency, max_latency): (Span, Span), lan
     }
 
     let (phrase, unit_us) =
-        if max_latency < Span::SECOND { (Phrase::RangeMillis, 1_000) } else { (Phrase::RangeSeconds, 1_000_000) };
+        if max_latency < Span::SECOND { (phrase::RangeMillis, 1_000) } else { (phrase::RangeSeconds, 1_000_000) };
     let from = format_in_units(min_latency.as_micros(), unit_us);
     let to = format_in_units(max_latency.as_micros(), unit_us);
     phrase.with("from", &from).with("to", &to).text(lang)
@@ -101,7 +102,7 @@ pub(crate) fn format_latency_range((min_latency, max_latency): (Span, Span), lan
 pub(crate) fn format_loss(loss_rate: Share, lang: Lang) -> String {
     let Share(parts_per_million) = loss_rate;
     let percent = format_in_units(parts_per_million.into(), 10_000);
-    Phrase::Percent.with("n", &percent).text(lang)
+    phrase::Percent.with("n", &percent).text(lang)
 }
 
 /// Formats `value / unit` with up to three decimals and no trailing zeros.

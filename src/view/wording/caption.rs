@@ -4,7 +4,9 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Origin, Scenario};
-use monscope_core::text::{Lang, Phrase, push_fixed};
+use monscope_core::text::{Lang, push_fixed};
+
+use crate::phrase;
 
 /// The number of characters of a title that a file name uses.
 const MAX_SLUG_CHARS: usize = 60;
@@ -15,8 +17,8 @@ pub fn title(scenario: &Scenario, lang: Lang) -> &str {
         return scenario.title_in(lang);
     }
     match &scenario.origin {
-        Origin::Ceph { .. } => lang.text(Phrase::PageYourCluster),
-        Origin::Written => lang.text(Phrase::PageUntitled),
+        Origin::Ceph { .. } => lang.text(phrase::PageYourCluster),
+        Origin::Written => lang.text(phrase::PageUntitled),
     }
 }
 
@@ -61,10 +63,10 @@ fn slugify(title: &str) -> String {
 /// Returns the settings shown in the caption: the monitor count, release, election strategy and seed.
 pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
     let monitor_count_text = match scenario.monmap_size() {
-        1 => lang.owned(Phrase::PageFactMonitor),
-        count => Phrase::PageFactMonitors.with("n", count as u64).text(lang),
+        1 => lang.owned(phrase::PageFactMonitor),
+        count => phrase::PageFactMonitors.with("n", count as u64).text(lang),
     };
-    let seed_text = Phrase::PageFactSeed.with("seed", scenario.seed).text(lang);
+    let seed_text = phrase::PageFactSeed.with("seed", scenario.seed).text(lang);
     [monitor_count_text, scenario.release_name(), scenario.strategy.name().to_owned(), seed_text]
 }
 

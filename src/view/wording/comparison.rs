@@ -10,6 +10,7 @@ use monscope_core::scenario::{Change, Scenario};
 use monscope_core::text::{Lang, Phrase};
 
 use super::action_text::{ActionForm, describe_action};
+use crate::phrase;
 
 /// The smallest reported difference in how long two runs blocked map updates. Random latencies alone can cause smaller
 /// differences.
@@ -20,7 +21,7 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
     for change in &scenario.compare {
         if let Change::Real(recording) = change {
             let version = RealRun::parse_version(recording).unwrap_or_default();
-            return [lang.owned(Phrase::RealSimulated), Phrase::RealLabel.with("version", version).text(lang)];
+            return [lang.owned(phrase::RealSimulated), phrase::RealLabel.with("version", version).text(lang)];
         }
     }
 
@@ -38,7 +39,7 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
     }
 
     let has_actions = scenario.compare.iter().any(|change| change.action().is_some());
-    let fallback_label = if has_actions { Phrase::CompareNoAction } else { Phrase::CompareUnchanged };
+    let fallback_label = if has_actions { phrase::CompareNoAction } else { phrase::CompareUnchanged };
     let [first_label, second_label] = [first_parts, second_parts]
         .map(|parts| if parts.is_empty() { lang.owned(fallback_label) } else { parts.join(" + ") });
     if first_label != second_label {
@@ -47,7 +48,7 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
 
     // Add a number to tell identical labels apart. They occur when, for example, the runs apply the same action at
     // different times.
-    let numbered_label = |number: u64| Phrase::CompareNumbered.with("label", &first_label).with("n", number).text(lang);
+    let numbered_label = |number: u64| phrase::CompareNumbered.with("label", &first_label).with("n", number).text(lang);
     [numbered_label(1), numbered_label(2)]
 }
 
@@ -86,10 +87,10 @@ fn change_label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
     match change {
         Change::Edition(edition) => scenario.release_name_in(*edition),
         Change::Strategy(strategy) => strategy.name().to_owned(),
-        Change::Monitors(1) => lang.owned(Phrase::PageFactMonitor),
-        Change::Monitors(count) => Phrase::PageFactMonitors.with("n", *count as u64).text(lang),
-        Change::RuleOff(rule, true) => Phrase::CodeRuleOff.with("rule", rule.name()).text(lang),
-        Change::RuleOff(rule, false) => Phrase::CompareRuleOn.with("rule", rule.name()).text(lang),
+        Change::Monitors(1) => lang.owned(phrase::PageFactMonitor),
+        Change::Monitors(count) => phrase::PageFactMonitors.with("n", *count as u64).text(lang),
+        Change::RuleOff(rule, true) => phrase::CodeRuleOff.with("rule", rule.name()).text(lang),
+        Change::RuleOff(rule, false) => phrase::CompareRuleOn.with("rule", rule.name()).text(lang),
         Change::With(_, changed_action) | Change::Without(_, changed_action) => {
             let name_of = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
             describe_action(changed_action, &name_of, ActionForm::Command, lang)
@@ -149,12 +150,12 @@ impl RunResult {
 
     pub fn leader_text(&self, lang: Lang) -> String {
         match &self.leader {
-            Leader::Elected(name) => Phrase::Mon.with("mon", name).text(lang),
+            Leader::Elected(name) => phrase::Mon.with("mon", name).text(lang),
             Leader::Several(names) => {
-                lang.list(&names.iter().map(|name| Phrase::Mon.with("mon", name).text(lang)).collect::<Vec<_>>())
+                lang.list(&names.iter().map(|name| phrase::Mon.with("mon", name).text(lang)).collect::<Vec<_>>())
             }
-            Leader::None => lang.owned(Phrase::CompareNoLeader),
-            Leader::Unknown => lang.owned(Phrase::CompareUnknown),
+            Leader::None => lang.owned(phrase::CompareNoLeader),
+            Leader::Unknown => lang.owned(phrase::CompareUnknown),
         }
     }
 
@@ -207,7 +208,7 @@ struct ComparedRun<'a> {
 impl ComparedRun<'_> {
     fn describe_stop(&self, lang: Lang) -> Option<String> {
         let stop_time_text = lang.span_left(self.player.limit_reached_at()?.since(Time::ZERO));
-        Some(Phrase::CompareStopped.with("run", &self.row.label).with("at", stop_time_text).text(lang))
+        Some(phrase::CompareStopped.with("run", &self.row.label).with("at", stop_time_text).text(lang))
     }
 
     fn has_conflict(&self) -> bool {
@@ -254,13 +255,13 @@ fn describe_failure([first, second]: &[ComparedRun<'_>; 2], lang: Lang) -> Optio
 
     type Test = fn(&ComparedRun<'_>, &ComparedRun<'_>) -> bool;
     let failures: [(Phrase, Test); 5] = [
-        (Phrase::CompareConflict, |run, other| run.has_conflict() && !other.has_conflict()),
-        (Phrase::CompareSeveralLeaders, |run, other| run.has_several_leaders() && !other.has_several_leaders()),
-        (Phrase::CompareRepeated, |run, other| run.keeps_electing_unlike(other, &[Quorum, SeveralLeaders])),
-        (Phrase::CompareRepeatedOrBlocked, |run, other| {
+        (phrase::CompareConflict, |run, other| run.has_conflict() && !other.has_conflict()),
+        (phrase::CompareSeveralLeaders, |run, other| run.has_several_leaders() && !other.has_several_leaders()),
+        (phrase::CompareRepeated, |run, other| run.keeps_electing_unlike(other, &[Quorum, SeveralLeaders])),
+        (phrase::CompareRepeatedOrBlocked, |run, other| {
             run.keeps_electing_unlike(other, &[NoQuorum]) && !other.row.has_leader()
         }),
-        (Phrase::CompareSmallerQuorum, |run, other| run.has_smaller_quorum_than(other)),
+        (phrase::CompareSmallerQuorum, |run, other| run.has_smaller_quorum_than(other)),
     ];
 
     for (phrase, has_failure) in failures {
@@ -284,19 +285,19 @@ fn describe_difference([first, second]: &[RunResult; 2], lang: Lang) -> String {
 
     let blocked_difference = longer_outage_row.blocked - shorter_outage_row.blocked;
     let message = if blocked_difference >= MIN_BLOCKED_DIFFERENCE {
-        with_labels(Phrase::CompareBlocked, longer_outage_row, shorter_outage_row)
+        with_labels(phrase::CompareBlocked, longer_outage_row, shorter_outage_row)
             .with("span", lang.span_left(blocked_difference))
     } else if with_more_elections.elections > with_fewer_elections.elections {
-        with_labels(Phrase::CompareMoreElections, with_more_elections, with_fewer_elections)
+        with_labels(phrase::CompareMoreElections, with_more_elections, with_fewer_elections)
     } else if first.leader != second.leader && first.has_leader() && second.has_leader() {
-        with_labels(Phrase::CompareLeaders, first, second)
+        with_labels(phrase::CompareLeaders, first, second)
             .with("first", first.leader_text(lang))
             .with("second", second.leader_text(lang))
     } else if first.leader != second.leader {
         let (row_with_leader, leaderless_row) = order_rows(first.has_leader());
-        with_labels(Phrase::CompareOneBlocked, leaderless_row, row_with_leader)
+        with_labels(phrase::CompareOneBlocked, leaderless_row, row_with_leader)
     } else {
-        Phrase::CompareSame.into()
+        phrase::CompareSame.into()
     };
     message.text(lang)
 }

@@ -3,6 +3,8 @@
 use monscope_core::scenario::{Concept, ConceptSet};
 use monscope_core::text::{LocalizedText, Phrase};
 
+use crate::phrase;
+
 /// Replaces a phrase that says nothing without the concept.
 const NOTHING: Phrase = Phrase::verbatim("");
 
@@ -10,90 +12,90 @@ const NOTHING: Phrase = Phrase::verbatim("");
 const fn replacements(concept: Concept) -> &'static [(Phrase, Phrase)] {
     match concept {
         Concept::Epochs => &[
-            (Phrase::NameEpoch, NOTHING),
-            (Phrase::VerdictLeader, Phrase::PlainLeads),
-            (Phrase::VerdictLost, Phrase::PlainLost),
-            (Phrase::VerdictBothWon, Phrase::PlainBothWon),
-            (Phrase::HeadlineElection, Phrase::PlainElection),
-            (Phrase::HeadlineDecided, Phrase::PlainDecided),
-            (Phrase::CaptionProposed, Phrase::BriefProposed),
-            (Phrase::CaptionWon, Phrase::PlainCaptionWon),
-            (Phrase::CaptionWonToo, Phrase::PlainCaptionWonToo),
-            (Phrase::CaptionWonLate, Phrase::PlainCaptionWonLate),
-            (Phrase::ReactionIgnoreOutsider, Phrase::PlainCaptionIgnoreOutsider),
+            (phrase::NameEpoch, NOTHING),
+            (phrase::VerdictLeader, phrase::PlainLeads),
+            (phrase::VerdictLost, phrase::PlainLost),
+            (phrase::VerdictBothWon, phrase::PlainBothWon),
+            (phrase::HeadlineElection, phrase::PlainElection),
+            (phrase::HeadlineDecided, phrase::PlainDecided),
+            (phrase::CaptionProposed, phrase::BriefProposed),
+            (phrase::CaptionWon, phrase::PlainCaptionWon),
+            (phrase::CaptionWonToo, phrase::PlainCaptionWonToo),
+            (phrase::CaptionWonLate, phrase::PlainCaptionWonLate),
+            (phrase::ReactionIgnoreOutsider, phrase::PlainCaptionIgnoreOutsider),
         ],
         // These lines explain a state, and are unclear without its word.
         Concept::Roles => {
-            &[(Phrase::LabelNeedsReply, NOTHING), (Phrase::LabelNeedsReplies, NOTHING), (Phrase::LabelCopies, NOTHING)]
+            &[(phrase::LabelNeedsReply, NOTHING), (phrase::LabelNeedsReplies, NOTHING), (phrase::LabelCopies, NOTHING)]
         }
         Concept::Quorum => &[
-            (Phrase::LabelQuorum, NOTHING),
-            (Phrase::LabelQuorumOf, NOTHING),
-            (Phrase::SideCount, Phrase::PlainSideCount),
-            (Phrase::SideQuorum, NOTHING),
-            (Phrase::SideNoQuorum, NOTHING),
-            (Phrase::SideNoMajority, NOTHING),
-            (Phrase::VerdictNoQuorum, Phrase::VerdictNone),
-            (Phrase::VerdictNoneYet, Phrase::VerdictNone),
-            (Phrase::VerdictTooFew, Phrase::PlainRunning),
-            (Phrase::VerdictQuorum, NOTHING),
-            (Phrase::VerdictQuorumOf, NOTHING),
-            (Phrase::VerdictQuorums, NOTHING),
-            (Phrase::VerdictOnlyQuorum, NOTHING),
-            (Phrase::VerdictOutsideOne, NOTHING),
-            (Phrase::VerdictOutside, NOTHING),
-            (Phrase::StripLeads, Phrase::PlainLeads),
-            (Phrase::StripLeadsMany, Phrase::PlainLeads),
-            (Phrase::PhaseQuorum, Phrase::PlainPhaseQuorum),
-            (Phrase::PhaseSeveralLeaders, Phrase::PlainPhaseSeveralLeaders),
-            (Phrase::EpisodeNoQuorum, Phrase::PhaseBlocked),
-            (Phrase::CaptionRecovering, Phrase::PlainCaptionRecovering),
-            (Phrase::CaptionCommitting, Phrase::PlainCaptionCommitting),
-            (Phrase::CaptionLeading, Phrase::PlainCaptionLeading),
-            (Phrase::CaptionBlocked, Phrase::PlainCaptionBlocked),
-            (Phrase::CaptionMinority, Phrase::PlainCaptionMinority),
-            (Phrase::CaptionNoMajority, Phrase::PlainCaptionNoMajority),
-            (Phrase::EndSeveralLeaders, Phrase::PlainCaptionSeveralLeaders),
-            (Phrase::EndTimeouts, Phrase::EndRepeated),
-            (Phrase::ReactionCommitUpdate, Phrase::PlainCaptionCommitted),
-            (Phrase::ReactionCommitMonmap, Phrase::PlainCaptionCommittedMonmap),
-            (Phrase::ReactionCommitConflict, Phrase::PlainCaptionCommitConflict),
-            (Phrase::ReactionAskToJoin, Phrase::PlainCaptionAskToJoin),
-            (Phrase::ReactionQueueRequest, Phrase::PlainCaptionQueueRequest),
-            (Phrase::ReactionMarkSiteDown, Phrase::PlainCaptionMarkSiteDown),
+            (phrase::LabelQuorum, NOTHING),
+            (phrase::LabelQuorumOf, NOTHING),
+            (phrase::SideCount, phrase::PlainSideCount),
+            (phrase::SideQuorum, NOTHING),
+            (phrase::SideNoQuorum, NOTHING),
+            (phrase::SideNoMajority, NOTHING),
+            (phrase::VerdictNoQuorum, phrase::VerdictNone),
+            (phrase::VerdictNoneYet, phrase::VerdictNone),
+            (phrase::VerdictTooFew, phrase::PlainRunning),
+            (phrase::VerdictQuorum, NOTHING),
+            (phrase::VerdictQuorumOf, NOTHING),
+            (phrase::VerdictQuorums, NOTHING),
+            (phrase::VerdictOnlyQuorum, NOTHING),
+            (phrase::VerdictOutsideOne, NOTHING),
+            (phrase::VerdictOutside, NOTHING),
+            (phrase::StripLeads, phrase::PlainLeads),
+            (phrase::StripLeadsMany, phrase::PlainLeads),
+            (phrase::PhaseQuorum, phrase::PlainPhaseQuorum),
+            (phrase::PhaseSeveralLeaders, phrase::PlainPhaseSeveralLeaders),
+            (phrase::EpisodeNoQuorum, phrase::PhaseBlocked),
+            (phrase::CaptionRecovering, phrase::PlainCaptionRecovering),
+            (phrase::CaptionCommitting, phrase::PlainCaptionCommitting),
+            (phrase::CaptionLeading, phrase::PlainCaptionLeading),
+            (phrase::CaptionBlocked, phrase::PlainCaptionBlocked),
+            (phrase::CaptionMinority, phrase::PlainCaptionMinority),
+            (phrase::CaptionNoMajority, phrase::PlainCaptionNoMajority),
+            (phrase::EndSeveralLeaders, phrase::PlainCaptionSeveralLeaders),
+            (phrase::EndTimeouts, phrase::EndRepeated),
+            (phrase::ReactionCommitUpdate, phrase::PlainCaptionCommitted),
+            (phrase::ReactionCommitMonmap, phrase::PlainCaptionCommittedMonmap),
+            (phrase::ReactionCommitConflict, phrase::PlainCaptionCommitConflict),
+            (phrase::ReactionAskToJoin, phrase::PlainCaptionAskToJoin),
+            (phrase::ReactionQueueRequest, phrase::PlainCaptionQueueRequest),
+            (phrase::ReactionMarkSiteDown, phrase::PlainCaptionMarkSiteDown),
         ],
         Concept::Votes => &[
-            (Phrase::LabelVotes, Phrase::LabelWaits),
-            (Phrase::LabelVotesAlone, NOTHING),
-            (Phrase::LabelAcked, Phrase::LabelWaits),
-            (Phrase::LabelAckedAlone, NOTHING),
-            (Phrase::ShortAcked, Phrase::ShortLease),
-            (Phrase::TinyAcked, NOTHING),
-            (Phrase::TinyVotes, NOTHING),
-            (Phrase::NameVotes, NOTHING),
-            (Phrase::WaitVote, Phrase::WaitElection),
-            (Phrase::WaitVotes, Phrase::WaitElection),
-            (Phrase::CaptionAcked, Phrase::PlainCaptionVoted),
-            (Phrase::CaptionAckedByRule, Phrase::PlainCaptionVoted),
-            (Phrase::CaptionAckedInVain, Phrase::PlainCaptionVotedInVain),
-            (Phrase::ReactionAckBlocked, Phrase::PlainCaptionVoteBlocked),
-            (Phrase::ReactionAwaitingTimer, Phrase::PlainCaptionAwaitingTimer),
+            (phrase::LabelVotes, phrase::LabelWaits),
+            (phrase::LabelVotesAlone, NOTHING),
+            (phrase::LabelAcked, phrase::LabelWaits),
+            (phrase::LabelAckedAlone, NOTHING),
+            (phrase::ShortAcked, phrase::ShortLease),
+            (phrase::TinyAcked, NOTHING),
+            (phrase::TinyVotes, NOTHING),
+            (phrase::NameVotes, NOTHING),
+            (phrase::WaitVote, phrase::WaitElection),
+            (phrase::WaitVotes, phrase::WaitElection),
+            (phrase::CaptionAcked, phrase::PlainCaptionVoted),
+            (phrase::CaptionAckedByRule, phrase::PlainCaptionVoted),
+            (phrase::CaptionAckedInVain, phrase::PlainCaptionVotedInVain),
+            (phrase::ReactionAckBlocked, phrase::PlainCaptionVoteBlocked),
+            (phrase::ReactionAwaitingTimer, phrase::PlainCaptionAwaitingTimer),
         ],
         Concept::Timers => &[
-            (Phrase::LabelVotes, Phrase::LabelVotesAlone),
-            (Phrase::LabelAcked, Phrase::LabelAckedAlone),
-            (Phrase::ShortAcked, Phrase::TinyAcked),
-            (Phrase::LabelWaits, NOTHING),
-            (Phrase::LabelLease, NOTHING),
-            (Phrase::ShortLease, NOTHING),
-            (Phrase::TinyTimeLeft, NOTHING),
-            (Phrase::NameTimeLeft, NOTHING),
+            (phrase::LabelVotes, phrase::LabelVotesAlone),
+            (phrase::LabelAcked, phrase::LabelAckedAlone),
+            (phrase::ShortAcked, phrase::TinyAcked),
+            (phrase::LabelWaits, NOTHING),
+            (phrase::LabelLease, NOTHING),
+            (phrase::ShortLease, NOTHING),
+            (phrase::TinyTimeLeft, NOTHING),
+            (phrase::NameTimeLeft, NOTHING),
         ],
         Concept::Leases => &[
-            (Phrase::LabelLease, Phrase::ShortLease),
-            (Phrase::WaitLease, Phrase::PlainWaitTimeout),
-            (Phrase::WaitLeaseShort, Phrase::PlainWaitTimeout),
-            (Phrase::WaitLeaseWord, Phrase::PlainWaitTimeout),
+            (phrase::LabelLease, phrase::ShortLease),
+            (phrase::WaitLease, phrase::PlainWaitTimeout),
+            (phrase::WaitLeaseShort, phrase::PlainWaitTimeout),
+            (phrase::WaitLeaseWord, phrase::PlainWaitTimeout),
         ],
     }
 }
@@ -111,7 +113,7 @@ pub(crate) fn reword_message(message: LocalizedText, hidden: ConceptSet) -> Loca
 
 #[cfg(test)]
 mod tests {
-    use monscope_core::text::{Lang, PHRASE_TABLES};
+    use monscope_core::text::Lang;
 
     use super::*;
 
@@ -133,7 +135,7 @@ mod tests {
         let is_named_in = |source: &&str| source.split(|c: char| !c.is_alphanumeric()).any(|word| word == id);
         // These return a sentence for the list, and then the caption.
         let pairs = [function(STEPS, "phrases"), function(STEPS, "waiting_phrases")];
-        let is_last_in = |source: &&str| source.contains(&format!("Phrase::{id})"));
+        let is_last_in = |source: &&str| source.contains(&format!("phrase::{id})"));
 
         ["Caption", "Brief", "Refusal"].iter().any(|prefix| id.starts_with(prefix))
             || only_captions.iter().any(is_named_in)
@@ -142,9 +144,10 @@ mod tests {
 
     #[test]
     fn no_caption_uses_a_hidden_word() {
-        let phrases = PHRASE_TABLES.iter().flat_map(|(_, phrases)| phrases.iter().copied());
+        let tables = [monscope_core::text::phrase::TABLES, phrase::TABLES].concat();
+        let phrases = tables.iter().flat_map(|(_, phrases)| phrases.iter().copied());
         let captions: Vec<Phrase> = phrases.filter(|phrase| can_be_caption(*phrase)).collect();
-        assert!([Phrase::ReactionAckBlocked, Phrase::ReactionMarkSiteDown].iter().all(|it| captions.contains(it)));
+        assert!([phrase::ReactionAckBlocked, phrase::ReactionMarkSiteDown].iter().all(|it| captions.contains(it)));
 
         for (concept, term) in [(Concept::Epochs, "epoch"), (Concept::Quorum, "quorum"), (Concept::Votes, "ack")] {
             let alone: ConceptSet = [concept].into_iter().collect();

@@ -16,57 +16,59 @@ pub mod settings;
 pub use branches::branch_texts;
 pub use hidden::reword;
 pub(crate) use hidden::reword_message;
-pub use ids::english_catalogs;
+pub use ids::{outcome_text_id, state_text_id};
 
 use monscope_core::mon::{Branch, ClockOffset, Kind, State, Timer};
 use monscope_core::text::{Lang, Phrase};
 
+use crate::phrase;
+
 pub fn kind_name(kind: Kind, lang: Lang) -> &'static str {
     lang.text(match kind {
-        Kind::ProbeReply => Phrase::KindProbeReply,
-        Kind::LeaseAck => Phrase::KindLeaseAck,
-        Kind::Sync => Phrase::KindSync,
+        Kind::ProbeReply => phrase::KindProbeReply,
+        Kind::LeaseAck => phrase::KindLeaseAck,
+        Kind::Sync => phrase::KindSync,
         _ => Phrase::verbatim(kind.name()),
     })
 }
 
 pub fn state_name(state: State, lang: Lang) -> &'static str {
-    lang.translate(&ids::state_text_id(state), state.name())
+    lang.translate(&state_text_id(state), state.name())
 }
 
 /// Returns the translation of [`Branch::outcome`], with its placeholders unfilled.
 pub(crate) fn outcome_template(branch: Branch, lang: Lang) -> &'static str {
-    lang.translate(&ids::outcome_text_id(branch), branch.outcome())
+    lang.translate(&outcome_text_id(branch), branch.outcome())
 }
 
 pub(crate) const fn timer_phrase(timer: Timer) -> Phrase {
     match timer {
-        Timer::Probe => Phrase::TimerProbe,
-        Timer::Election => Phrase::TimerElection,
-        Timer::Collect => Phrase::TimerCollect,
-        Timer::LeaseRenew => Phrase::TimerLeaseRenew,
-        Timer::LeaseAck => Phrase::TimerLeaseAck,
-        Timer::LeaseTimeout => Phrase::TimerLeaseTimeout,
-        Timer::Accept => Phrase::TimerAccept,
-        Timer::Sync => Phrase::TimerSync,
-        Timer::Ping => Phrase::TimerPing,
-        Timer::Recovery => Phrase::TimerRecovery,
-        Timer::OsdGrace => Phrase::TimerOsdGrace,
+        Timer::Probe => phrase::TimerProbe,
+        Timer::Election => phrase::TimerElection,
+        Timer::Collect => phrase::TimerCollect,
+        Timer::LeaseRenew => phrase::TimerLeaseRenew,
+        Timer::LeaseAck => phrase::TimerLeaseAck,
+        Timer::LeaseTimeout => phrase::TimerLeaseTimeout,
+        Timer::Accept => phrase::TimerAccept,
+        Timer::Sync => phrase::TimerSync,
+        Timer::Ping => phrase::TimerPing,
+        Timer::Recovery => phrase::TimerRecovery,
+        Timer::OsdGrace => phrase::TimerOsdGrace,
     }
 }
 
 /// Spells out a number from 1 to 9 for the start of a sentence: `Three`. Other numbers use digits.
 pub(crate) fn number_word(n: usize, lang: Lang) -> String {
     const NUMBER_WORDS: [Phrase; 9] = [
-        Phrase::NumberOne,
-        Phrase::NumberTwo,
-        Phrase::NumberThree,
-        Phrase::NumberFour,
-        Phrase::NumberFive,
-        Phrase::NumberSix,
-        Phrase::NumberSeven,
-        Phrase::NumberEight,
-        Phrase::NumberNine,
+        phrase::NumberOne,
+        phrase::NumberTwo,
+        phrase::NumberThree,
+        phrase::NumberFour,
+        phrase::NumberFive,
+        phrase::NumberSix,
+        phrase::NumberSeven,
+        phrase::NumberEight,
+        phrase::NumberNine,
     ];
 
     match n.checked_sub(1).and_then(|index| NUMBER_WORDS.get(index)) {
@@ -78,9 +80,9 @@ pub(crate) fn number_word(n: usize, lang: Lang) -> String {
 /// Formats a clock's offset in words: `8 s ahead`, `200 ms behind`, `correct`.
 pub(crate) fn describe_clock_offset(offset: ClockOffset, lang: Lang) -> String {
     let phrase = match offset.as_ms() {
-        0 => Phrase::ClockCorrect,
-        1.. => Phrase::ClockAhead,
-        _ => Phrase::ClockBehind,
+        0 => phrase::ClockCorrect,
+        1.. => phrase::ClockAhead,
+        _ => phrase::ClockBehind,
     };
     phrase.with("span", lang.span_fine(offset.distance(ClockOffset::ZERO))).text(lang)
 }
@@ -88,7 +90,7 @@ pub(crate) fn describe_clock_offset(offset: ClockOffset, lang: Lang) -> String {
 /// Formats a clock's offset compactly: `+8 s`, `−200 ms`, `correct`.
 pub(crate) fn signed_clock_offset(offset: ClockOffset, lang: Lang) -> String {
     let sign = match offset.as_ms() {
-        0 => return lang.owned(Phrase::ClockCorrect),
+        0 => return lang.owned(phrase::ClockCorrect),
         1.. => "+",
         _ => "−",
     };

@@ -5,8 +5,9 @@ use monscope_core::mon::{MonId, Rank, RankSet};
 use monscope_core::player::Player;
 use monscope_core::scenario::{By, Scripted};
 use monscope_core::sim::{Action, Event};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
+use crate::phrase;
 use crate::wording::action_text::{ActionForm, describe_action};
 
 /// Returns a monitor's name without the `mon.` prefix, or `?` if the scenario has no such monitor.
@@ -25,7 +26,7 @@ pub struct Names<'a> {
 impl Names<'_> {
     pub fn mon(&self, mon: MonId) -> String {
         let name = name(self.player, mon);
-        Phrase::Mon.with("mon", name).text(self.lang)
+        phrase::Mon.with("mon", name).text(self.lang)
     }
 
     /// Returns the full name of the monitor that has `rank` in `map`.
@@ -75,8 +76,8 @@ impl Names<'_> {
     /// Describes a script entry in the past tense: `you killed mon.a`.
     pub(crate) fn describe_scripted(&self, script_entry: &Scripted) -> String {
         let actor = self.lang.text(match script_entry.by {
-            By::User => Phrase::WhoYou,
-            By::Author => Phrase::WhoScript,
+            By::User => phrase::WhoYou,
+            By::Author => phrase::WhoScript,
         });
         let name_of = |id: &MonId| name(self.player, *id);
         describe_action(&script_entry.action, &name_of, ActionForm::Past { who: actor }, self.lang)

@@ -5,6 +5,8 @@ use monscope_core::mon::release::options::Unit;
 use monscope_core::scenario::settings::{Group, Setting, SettingError};
 use monscope_core::text::{Lang, Phrase};
 
+use crate::phrase;
+
 /// Returns a setting's label. Ceph options and election rules keep their untranslated names.
 pub fn setting_label(setting: Setting, lang: Lang) -> &'static str {
     match (setting, setting.option()) {
@@ -24,9 +26,9 @@ pub fn setting_description(setting: Setting, lang: Lang) -> &'static str {
 
 pub fn setting_unit(setting: Setting, lang: Lang) -> &'static str {
     match (setting, setting.option().map(|option| option.unit)) {
-        (Setting::MinLatency | Setting::MaxLatency, _) => lang.text(Phrase::SetMillis),
+        (Setting::MinLatency | Setting::MaxLatency, _) => lang.text(phrase::SetMillis),
         (Setting::Loss | Setting::Duplicate, _) => "%",
-        (_, Some(Unit::Seconds)) => lang.text(Phrase::SetSeconds),
+        (_, Some(Unit::Seconds)) => lang.text(phrase::SetSeconds),
         // Show `×` only for the `_factor` options, which are multiples of `mon_lease`.
         (_, Some(Unit::Factor)) if setting_label(setting, lang).ends_with("_factor") => "×",
         _ => "",
@@ -43,105 +45,105 @@ pub fn describe_setting_error(error: &SettingError, lang: Lang) -> String {
     let format_with_name = |phrase: Phrase, name: &str| phrase.with("name", name).text(lang);
     match error {
         SettingError::InvalidNumber(lowest, highest, decimals) => {
-            let phrase = if *decimals == 0 { Phrase::SetWrongWhole } else { Phrase::SetWrongNumber };
+            let phrase = if *decimals == 0 { phrase::SetWrongWhole } else { phrase::SetWrongNumber };
             phrase.with("lowest", lowest).with("highest", highest).text(lang)
         }
-        SettingError::LatencyOrder => lang.text(Phrase::SetWrongOrder).to_owned(),
-        SettingError::LossUnsupported => lang.text(Phrase::SetWrongLoss).to_owned(),
-        SettingError::DuplicatesUnsupported => lang.text(Phrase::SetWrongDuplicate).to_owned(),
-        SettingError::InvalidName(name) if name.is_empty() => lang.text(Phrase::SetWrongNoName).to_owned(),
-        SettingError::InvalidName(name) => format_with_name(Phrase::SetWrongName, name),
-        SettingError::DuplicateName(name) => format_with_name(Phrase::SetWrongTwice, name),
-        SettingError::TooManyMonitors => lang.text(Phrase::SetWrongMany).to_owned(),
-        SettingError::UnknownMonitor(name) => format_with_name(Phrase::SetWrongNobody, name),
+        SettingError::LatencyOrder => lang.text(phrase::SetWrongOrder).to_owned(),
+        SettingError::LossUnsupported => lang.text(phrase::SetWrongLoss).to_owned(),
+        SettingError::DuplicatesUnsupported => lang.text(phrase::SetWrongDuplicate).to_owned(),
+        SettingError::InvalidName(name) if name.is_empty() => lang.text(phrase::SetWrongNoName).to_owned(),
+        SettingError::InvalidName(name) => format_with_name(phrase::SetWrongName, name),
+        SettingError::DuplicateName(name) => format_with_name(phrase::SetWrongTwice, name),
+        SettingError::TooManyMonitors => lang.text(phrase::SetWrongMany).to_owned(),
+        SettingError::UnknownMonitor(name) => format_with_name(phrase::SetWrongNobody, name),
     }
 }
 
 const fn group_phrase(group: Group) -> Phrase {
     match group {
-        Group::Cluster => Phrase::SetGroupCluster,
-        Group::Network => Phrase::SetGroupNetwork,
-        Group::Elections => Phrase::SetGroupElections,
-        Group::Scores => Phrase::SetGroupScores,
-        Group::Sync => Phrase::SetGroupSync,
-        Group::Founding => Phrase::SetGroupFounding,
-        Group::Sites => Phrase::SetGroupSites,
-        Group::Clocks => Phrase::SetGroupClocks,
-        Group::Rules => Phrase::SetGroupRules,
-        Group::Idle => Phrase::SetGroupIdle,
+        Group::Cluster => phrase::SetGroupCluster,
+        Group::Network => phrase::SetGroupNetwork,
+        Group::Elections => phrase::SetGroupElections,
+        Group::Scores => phrase::SetGroupScores,
+        Group::Sync => phrase::SetGroupSync,
+        Group::Founding => phrase::SetGroupFounding,
+        Group::Sites => phrase::SetGroupSites,
+        Group::Clocks => phrase::SetGroupClocks,
+        Group::Rules => phrase::SetGroupRules,
+        Group::Idle => phrase::SetGroupIdle,
     }
 }
 
 const fn label_phrase(setting: Setting) -> Phrase {
     match setting {
-        Setting::Monitors => Phrase::SetNameMonitors,
-        Setting::Names => Phrase::SetNameNames,
-        Setting::Edition => Phrase::SetNameEdition,
-        Setting::Strategy => Phrase::SetNameStrategy,
-        Setting::Seed => Phrase::SetNameSeed,
-        Setting::MinLatency => Phrase::SetNameShortest,
-        Setting::MaxLatency => Phrase::SetNameLongest,
-        Setting::Session => Phrase::SetNameSession,
-        Setting::Loss => Phrase::SetNameLoss,
-        Setting::Duplicate => Phrase::SetNameDuplicate,
-        Setting::Option(_) | Setting::Rule(_) => Phrase::SetNothing,
+        Setting::Monitors => phrase::SetNameMonitors,
+        Setting::Names => phrase::SetNameNames,
+        Setting::Edition => phrase::SetNameEdition,
+        Setting::Strategy => phrase::SetNameStrategy,
+        Setting::Seed => phrase::SetNameSeed,
+        Setting::MinLatency => phrase::SetNameShortest,
+        Setting::MaxLatency => phrase::SetNameLongest,
+        Setting::Session => phrase::SetNameSession,
+        Setting::Loss => phrase::SetNameLoss,
+        Setting::Duplicate => phrase::SetNameDuplicate,
+        Setting::Option(_) | Setting::Rule(_) => phrase::SetNothing,
     }
 }
 
 const fn description_phrase(setting: Setting) -> Phrase {
     match setting {
-        Setting::Monitors => Phrase::SetDoesMonitors,
-        Setting::Names => Phrase::SetDoesNames,
-        Setting::Edition => Phrase::SetDoesEdition,
-        Setting::Strategy => Phrase::SetDoesStrategy,
-        Setting::Seed => Phrase::SetDoesSeed,
-        Setting::MinLatency => Phrase::SetDoesShortest,
-        Setting::MaxLatency => Phrase::SetDoesLongest,
-        Setting::Session => Phrase::SetDoesSession,
-        Setting::Loss => Phrase::SetDoesLoss,
-        Setting::Duplicate => Phrase::SetDoesDuplicate,
-        Setting::Rule(ElectionRule::Majority) => Phrase::SetDoesMajority,
-        Setting::Rule(ElectionRule::WaitForAll) => Phrase::SetDoesWaitForAll,
-        Setting::Rule(ElectionRule::VoterGrace) => Phrase::SetDoesVoterGrace,
-        Setting::Rule(ElectionRule::AdmitOutsider) => Phrase::SetDoesAdmitOutsider,
-        Setting::Option(_) => Phrase::SetNothing,
+        Setting::Monitors => phrase::SetDoesMonitors,
+        Setting::Names => phrase::SetDoesNames,
+        Setting::Edition => phrase::SetDoesEdition,
+        Setting::Strategy => phrase::SetDoesStrategy,
+        Setting::Seed => phrase::SetDoesSeed,
+        Setting::MinLatency => phrase::SetDoesShortest,
+        Setting::MaxLatency => phrase::SetDoesLongest,
+        Setting::Session => phrase::SetDoesSession,
+        Setting::Loss => phrase::SetDoesLoss,
+        Setting::Duplicate => phrase::SetDoesDuplicate,
+        Setting::Rule(ElectionRule::Majority) => phrase::SetDoesMajority,
+        Setting::Rule(ElectionRule::WaitForAll) => phrase::SetDoesWaitForAll,
+        Setting::Rule(ElectionRule::VoterGrace) => phrase::SetDoesVoterGrace,
+        Setting::Rule(ElectionRule::AdmitOutsider) => phrase::SetDoesAdmitOutsider,
+        Setting::Option(_) => phrase::SetNothing,
     }
 }
 
 fn option_description(name: &str) -> Phrase {
     match name {
-        "mon_election_timeout" => Phrase::SetDoesMonElectionTimeout,
-        "mon_lease" => Phrase::SetDoesMonLease,
-        "mon_lease_renew_interval_factor" => Phrase::SetDoesMonLeaseRenewIntervalFactor,
-        "mon_lease_ack_timeout_factor" => Phrase::SetDoesMonLeaseAckTimeoutFactor,
-        "mon_accept_timeout_factor" => Phrase::SetDoesMonAcceptTimeoutFactor,
-        "mon_probe_timeout" => Phrase::SetDoesMonProbeTimeout,
-        "mon_elector_ping_timeout" => Phrase::SetDoesMonElectorPingTimeout,
-        "mon_elector_ping_divisor" => Phrase::SetDoesMonElectorPingDivisor,
-        "mon_con_tracker_score_halflife" => Phrase::SetDoesMonConTrackerScoreHalflife,
-        "mon_con_tracker_persist_interval" => Phrase::SetDoesMonConTrackerPersistInterval,
-        "mon_elector_ignore_propose_margin" => Phrase::SetDoesMonElectorIgnoreProposeMargin,
-        "mon_netsplit_grace_period" => Phrase::SetDoesMonNetsplitGracePeriod,
-        "paxos_max_join_drift" => Phrase::SetDoesPaxosMaxJoinDrift,
-        "mon_sync_timeout" => Phrase::SetDoesMonSyncTimeout,
-        "mon_sync_max_payload_size" => Phrase::SetDoesMonSyncMaxPayloadSize,
-        "mon_sync_max_payload_keys" => Phrase::SetDoesMonSyncMaxPayloadKeys,
-        "mon_tick_interval" => Phrase::SetDoesMonTickInterval,
-        "paxos_min" => Phrase::SetDoesPaxosMin,
-        "paxos_trim_min" => Phrase::SetDoesPaxosTrimMin,
-        "paxos_trim_max" => Phrase::SetDoesPaxosTrimMax,
-        "mon_initial_members" => Phrase::SetDoesMonInitialMembers,
-        "mon_force_quorum_join" => Phrase::SetDoesMonForceQuorumJoin,
-        "mon_stretch_recovery_min_wait" => Phrase::SetDoesMonStretchRecoveryMinWait,
-        "mon_stretch_cluster_recovery_ratio" => Phrase::SetDoesMonStretchClusterRecoveryRatio,
-        "mon_election_default_strategy" => Phrase::SetDoesMonElectionDefaultStrategy,
-        "mon_compact_on_bootstrap" => Phrase::SetDoesMonCompactOnBootstrap,
-        "mon_clock_drift_allowed" => Phrase::SetDoesMonClockDriftAllowed,
-        "mon_clock_drift_warn_backoff" => Phrase::SetDoesMonClockDriftWarnBackoff,
-        "mon_timecheck_interval" => Phrase::SetDoesMonTimecheckInterval,
-        "mon_timecheck_skew_interval" => Phrase::SetDoesMonTimecheckSkewInterval,
-        "paxos_propose_interval" => Phrase::SetDoesPaxosProposeInterval,
-        "paxos_min_wait" => Phrase::SetDoesPaxosMinWait,
-        _ => Phrase::SetNothing,
+        "mon_election_timeout" => phrase::SetDoesMonElectionTimeout,
+        "mon_lease" => phrase::SetDoesMonLease,
+        "mon_lease_renew_interval_factor" => phrase::SetDoesMonLeaseRenewIntervalFactor,
+        "mon_lease_ack_timeout_factor" => phrase::SetDoesMonLeaseAckTimeoutFactor,
+        "mon_accept_timeout_factor" => phrase::SetDoesMonAcceptTimeoutFactor,
+        "mon_probe_timeout" => phrase::SetDoesMonProbeTimeout,
+        "mon_elector_ping_timeout" => phrase::SetDoesMonElectorPingTimeout,
+        "mon_elector_ping_divisor" => phrase::SetDoesMonElectorPingDivisor,
+        "mon_con_tracker_score_halflife" => phrase::SetDoesMonConTrackerScoreHalflife,
+        "mon_con_tracker_persist_interval" => phrase::SetDoesMonConTrackerPersistInterval,
+        "mon_elector_ignore_propose_margin" => phrase::SetDoesMonElectorIgnoreProposeMargin,
+        "mon_netsplit_grace_period" => phrase::SetDoesMonNetsplitGracePeriod,
+        "paxos_max_join_drift" => phrase::SetDoesPaxosMaxJoinDrift,
+        "mon_sync_timeout" => phrase::SetDoesMonSyncTimeout,
+        "mon_sync_max_payload_size" => phrase::SetDoesMonSyncMaxPayloadSize,
+        "mon_sync_max_payload_keys" => phrase::SetDoesMonSyncMaxPayloadKeys,
+        "mon_tick_interval" => phrase::SetDoesMonTickInterval,
+        "paxos_min" => phrase::SetDoesPaxosMin,
+        "paxos_trim_min" => phrase::SetDoesPaxosTrimMin,
+        "paxos_trim_max" => phrase::SetDoesPaxosTrimMax,
+        "mon_initial_members" => phrase::SetDoesMonInitialMembers,
+        "mon_force_quorum_join" => phrase::SetDoesMonForceQuorumJoin,
+        "mon_stretch_recovery_min_wait" => phrase::SetDoesMonStretchRecoveryMinWait,
+        "mon_stretch_cluster_recovery_ratio" => phrase::SetDoesMonStretchClusterRecoveryRatio,
+        "mon_election_default_strategy" => phrase::SetDoesMonElectionDefaultStrategy,
+        "mon_compact_on_bootstrap" => phrase::SetDoesMonCompactOnBootstrap,
+        "mon_clock_drift_allowed" => phrase::SetDoesMonClockDriftAllowed,
+        "mon_clock_drift_warn_backoff" => phrase::SetDoesMonClockDriftWarnBackoff,
+        "mon_timecheck_interval" => phrase::SetDoesMonTimecheckInterval,
+        "mon_timecheck_skew_interval" => phrase::SetDoesMonTimecheckSkewInterval,
+        "paxos_propose_interval" => phrase::SetDoesPaxosProposeInterval,
+        "paxos_min_wait" => phrase::SetDoesPaxosMinWait,
+        _ => phrase::SetNothing,
     }
 }

@@ -6,7 +6,7 @@ use std::fmt;
 
 use super::{RealEvent, RealRun};
 use crate::mon::{MonId, State, Time};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 const FORMAT_VERSION: &str = "v1";
 const MAX_CEPH_VERSION_BYTES: usize = 64;
@@ -67,12 +67,12 @@ impl RealRun {
     /// Parses the recording of a cluster that has `monitor_count` monitors.
     pub fn parse(text: &str, monitor_count: usize) -> Result<Self, LocalizedText> {
         let mut entries = split_entries(text);
-        let mut run = entries.next().and_then(|words| parse_header(&words)).ok_or(Phrase::RealUnknownFormat)?;
+        let mut run = entries.next().and_then(|words| parse_header(&words)).ok_or(phrase::RealUnknownFormat)?;
         for (event_number, words) in (1_u64..).zip(entries) {
             let valid_times = run.events.last().map_or(Time::ZERO, |(at, ..)| *at)..=run.end;
             match parse_event(&words, monitor_count) {
                 Some((at, mon, event)) if valid_times.contains(&at) => run.events.push((at, mon, event)),
-                _ => return Err(Phrase::RealInvalidEvent.with("n", event_number)),
+                _ => return Err(phrase::RealInvalidEvent.with("n", event_number)),
             }
         }
         Ok(run)

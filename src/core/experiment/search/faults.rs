@@ -6,7 +6,7 @@ use super::SearchSpec;
 use crate::mon::{ClockOffset, MonId, Span, Time, named};
 use crate::scenario::{By, Scenario, Scripted};
 use crate::sim::{Action, How, RandomStream, World};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 named! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,7 +59,7 @@ impl FaultGenerator {
         // `Heal` needs an earlier cut, so it can be the first fault only if the cluster starts with one.
         let has_first_fault = kinds.iter().any(|kind| *kind != FaultKind::Heal || has_initial_cuts);
         if !has_first_fault {
-            return Err(Phrase::FindNoFaults.into());
+            return Err(phrase::FindNoFaults.into());
         }
 
         Ok(Self {

@@ -7,7 +7,7 @@ use crate::player::conditions::{all_conditions_hold, event_filter, needs_full_pe
 use crate::player::rewrite_as_upper_bound;
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
 use crate::sim::{Trace, World};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 #[derive(Clone, Debug)]
 pub(super) struct Goal {
@@ -23,13 +23,13 @@ pub(super) struct Goal {
 impl Goal {
     pub(crate) fn parse(spec: &SearchSpec, scenario: &Scenario) -> Result<Self, LocalizedText> {
         let (has_never, conditions) =
-            parse_goal(&spec.goal, scenario).map_err(|reason| Phrase::FindBadGoal.with("reason", reason))?;
+            parse_goal(&spec.goal, scenario).map_err(|reason| phrase::FindBadGoal.with("reason", reason))?;
         let is_negated = has_never != spec.violate;
 
         let event_filters = conditions.iter().filter_map(event_filter);
         let period_end = event_filters.map(|filter| filter.to).max().unwrap_or_default();
         if period_end > spec.until {
-            return Err(Phrase::FindPeriodTooLate.into());
+            return Err(phrase::FindPeriodTooLate.into());
         }
 
         // A bound such as `unwritable <= 60s` holds early in every run, so check such a goal only at the end.
@@ -114,12 +114,12 @@ fn parse_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>),
         text.char_indices().filter_map(|(offset, _)| Some((offset, rewrite_as_upper_bound(&text[offset..])?)));
     let Some((bound_offset, upper_bound)) = bounds.next() else { return parse_conditions(text) };
     if bounds.next().is_some() {
-        return Err(Phrase::FindLowerBoundAlone.into());
+        return Err(phrase::FindLowerBoundAlone.into());
     }
 
     let (has_never, conditions) = parse_conditions(&format!("{}{upper_bound}", &text[..bound_offset]))?;
     if conditions.len() != 1 {
-        return Err(Phrase::FindLowerBoundAlone.into());
+        return Err(phrase::FindLowerBoundAlone.into());
     }
     Ok((!has_never, conditions))
 }

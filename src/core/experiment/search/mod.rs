@@ -17,7 +17,7 @@ use crate::player::conditions::holds;
 use crate::scenario::syntax::shorten;
 use crate::scenario::{Condition, Scenario, Scripted};
 use crate::sim::{Action, Network, RandomStream, Session, Trace};
-use crate::text::{Lang, LocalizedText, Phrase};
+use crate::text::{Lang, LocalizedText, phrase};
 use faults::FaultGenerator;
 use goal::Goal;
 
@@ -110,13 +110,13 @@ impl Search {
     pub fn new(scenario: &Scenario, spec: &SearchSpec) -> Result<Self, LocalizedText> {
         limits::check(spec.runs.into(), spec.until)?;
         if !(1..=MAX_FAULTS).contains(&spec.max_faults) {
-            return Err(Phrase::FindMaxFaults.with("most", u64::from(MAX_FAULTS)));
+            return Err(phrase::FindMaxFaults.with("most", u64::from(MAX_FAULTS)));
         }
         let goal = Goal::parse(spec, scenario)?;
 
         let mut base_scenario = scenario.plain();
         let script = base_scenario.timeline();
-        let quorum_formed_at = first_full_quorum_time(&base_scenario, spec.until).ok_or(Phrase::FindNoQuorum)?;
+        let quorum_formed_at = first_full_quorum_time(&base_scenario, spec.until).ok_or(phrase::FindNoQuorum)?;
         let startup_action_count = script.partition_point(|entry| entry.at <= quorum_formed_at);
         base_scenario.script = script[..startup_action_count].to_vec();
         base_scenario.every.clear();
@@ -178,7 +178,7 @@ impl Search {
         let mut scenario = self.base_scenario.clone();
         scenario.script.extend(faults.iter().cloned());
         scenario.expects.push(self.goal.expectation(at));
-        scenario.title = Phrase::FindTitle.with("goal", shorten(&self.goal_text())).text(lang);
+        scenario.title = phrase::FindTitle.with("goal", shorten(&self.goal_text())).text(lang);
         scenario.title_translations.clear();
         Some(Found { scenario, faults, at })
     }
@@ -186,7 +186,7 @@ impl Search {
     /// Returns the message for a scan in which no run reached the goal.
     pub fn not_found(&self, scan: Scan, lang: Lang) -> String {
         let kinds: Vec<&str> = self.generator.kinds().iter().map(|kind| kind.name()).collect();
-        let summary = Phrase::FindNotFound
+        let summary = phrase::FindNotFound
             .with("goal", self.goal_text())
             .with("runs", u64::from(scan.runs))
             .with("until", self.spec.until.to_string().trim_end_matches(".000"))
@@ -194,7 +194,7 @@ impl Search {
             .with("kinds", kinds.join(", "))
             .with("seed", self.spec.seed);
 
-        let incomplete_notice = Phrase::FindIncomplete.with("runs", u64::from(scan.incomplete));
+        let incomplete_notice = phrase::FindIncomplete.with("runs", u64::from(scan.incomplete));
         let text = if scan.incomplete > 0 { incomplete_notice.with("searched", summary) } else { summary };
         text.text(lang)
     }

@@ -5,7 +5,7 @@ use crate::mon::release::options::OPTIONS;
 use crate::mon::{Edition, ElectionRule};
 use crate::scenario::syntax::{DocError, Number, Position, parse_time, shorten};
 use crate::scenario::{Change, Scenario, read_change};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// The settings that a sweep can vary in addition to election rules and Ceph options.
 const SCENARIO_SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latency", "loss"];
@@ -22,16 +22,16 @@ pub(super) struct Axis {
 
 impl Axis {
     pub(crate) fn parse(text: &str, scenario: &Scenario) -> Result<Self, LocalizedText> {
-        let (name, values) = text.split_once('=').ok_or_else(|| Phrase::SweepVaryForm.with("text", shorten(text)))?;
+        let (name, values) = text.split_once('=').ok_or_else(|| phrase::SweepVaryForm.with("text", shorten(text)))?;
         let name = name.trim();
         check_name(name)?;
 
         if values.trim().is_empty() {
-            return Err(Phrase::SweepNoValues.with("name", name));
+            return Err(phrase::SweepNoValues.with("name", name));
         }
         let value_count = values.split(VALUE_SEPARATORS).count();
         if value_count > MAX_VARIANTS {
-            return Err(Phrase::SweepTooManyVariants
+            return Err(phrase::SweepTooManyVariants
                 .with("count", value_count as u64)
                 .with("most", MAX_VARIANTS as u64));
         }
@@ -39,11 +39,11 @@ impl Axis {
         let mut axis = Self { name: name.to_owned(), values: Vec::new() };
         for value in values.split(VALUE_SEPARATORS).map(str::trim) {
             let value_error = |reason: LocalizedText| {
-                Phrase::SweepBadValue.with("name", name).with("value", shorten(value)).with("reason", reason)
+                phrase::SweepBadValue.with("name", name).with("value", shorten(value)).with("reason", reason)
             };
             let change = parse_value(name, value, scenario).map_err(value_error)?;
             if axis.values.iter().any(|(_, earlier_change)| *earlier_change == change) {
-                return Err(value_error(Phrase::SweepValueTwice.into()));
+                return Err(value_error(phrase::SweepValueTwice.into()));
             }
             axis.values.push((value.to_owned(), change));
         }
@@ -53,13 +53,13 @@ impl Axis {
     /// Fails if the two settings cannot be varied together.
     pub(crate) fn check_compatible(&self, other: &Self) -> Result<(), LocalizedText> {
         if self.name == other.name {
-            return Err(Phrase::SweepSettingTwice.with("name", &self.name));
+            return Err(phrase::SweepSettingTwice.with("name", &self.name));
         }
 
         let changes = || self.values.iter().chain(&other.values).map(|(_, change)| change);
         let varies_strategy = changes().any(|change| matches!(change, Change::Strategy(_)));
         if varies_strategy && changes().any(|change| *change == Change::Edition(Edition::Luminous)) {
-            return Err(Phrase::SweepStrategyAndEdition.into());
+            return Err(phrase::SweepStrategyAndEdition.into());
         }
         Ok(())
     }
@@ -69,7 +69,7 @@ fn check_name(name: &str) -> Result<(), LocalizedText> {
     let option_names = OPTIONS.iter().map(|option| option.name);
     let known_names: Vec<&str> = SCENARIO_SETTINGS.into_iter().chain(ElectionRule::NAMES).chain(option_names).collect();
     if !known_names.contains(&name) {
-        return Err(DocError::unknown(Position::NOWHERE, Phrase::SweepSetting, name, &known_names).message.clone());
+        return Err(DocError::unknown(Position::NOWHERE, phrase::SweepSetting, name, &known_names).message.clone());
     }
     Ok(())
 }
@@ -79,7 +79,7 @@ fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, L
     // The value becomes part of a scenario line, where `#` would start a comment and a space another argument.
     let has_stray_space = value.contains(char::is_whitespace) && parse_time(value).is_none();
     if value.is_empty() || value.contains('#') || has_stray_space {
-        return Err(Phrase::SweepValueForm.into());
+        return Err(phrase::SweepValueForm.into());
     }
 
     let value = if name == "loss"

@@ -3,7 +3,7 @@
 use super::{Sweep, Tally, Variant};
 use crate::mon::{ElectionRule, RulesOff};
 use crate::scenario;
-use crate::text::{Arg, LocalizedText, Phrase};
+use crate::text::{Arg, LocalizedText, phrase};
 
 impl Sweep {
     /// Returns the warnings about the sweep's settings, which are available before the sweep runs.
@@ -40,17 +40,17 @@ impl Sweep {
         let mut warnings = Vec::new();
         if tallies.iter().any(|tally| tally.unwritable_ms.lower_bound_flags().contains(&true)) {
             let cut_off_count = sum_over_tallies(|tally| tally.unwritable_ms.cut_off_count());
-            warnings.push(Phrase::SweepCutOff.with("n", cut_off_count).with("runs", run_count));
+            warnings.push(phrase::SweepCutOff.with("n", cut_off_count).with("runs", run_count));
         }
 
         let early_fault_count = sum_over_tallies(|tally| tally.early_faults);
         if early_fault_count > 0 {
-            warnings.push(Phrase::SweepEarlyFault.with("n", early_fault_count).with("runs", run_count));
+            warnings.push(phrase::SweepEarlyFault.with("n", early_fault_count).with("runs", run_count));
         }
 
         let split_count = sum_over_tallies(|tally| tally.several_leaders);
         if split_count > 0 {
-            warnings.push(Phrase::SweepSeveralLeaders.with("n", split_count).with("runs", run_count));
+            warnings.push(phrase::SweepSeveralLeaders.with("n", split_count).with("runs", run_count));
         }
 
         // Point out each setting that made no difference, unless it already has a warning of its own.
@@ -58,7 +58,7 @@ impl Sweep {
         for (axis_index, (name, _)) in first_variant.values.iter().enumerate() {
             let has_warning = self.warnings.iter().any(|warning| warning.value("option") == Some(&Arg::from(name)));
             if !has_warning && axis_has_no_effect(axis_index, &self.variants, tallies) {
-                warnings.push(Phrase::SweepNoDifference.with("option", name));
+                warnings.push(phrase::SweepNoDifference.with("option", name));
             }
         }
         warnings

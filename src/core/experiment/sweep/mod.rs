@@ -13,13 +13,13 @@ use serde::{Deserialize, Serialize};
 pub(super) use end::estimate_time_to_quorum;
 pub use tally::{Bin, Distribution, Quantiles, Tally};
 
-use super::limits::{self, MAX_VARIANTS};
+use super::limits::MAX_VARIANTS;
 use super::simulation::Simulation;
-use super::{Outcome, warnings};
+use super::{Outcome, limits, warnings};
 use crate::mon::{Span, Time};
 use crate::scenario::{Change, Scenario, Scripted};
 use crate::sim::{Action, Cluster, RandomStream};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 use axis::{Axis, Combination};
 use recovery::LastEpisode;
 
@@ -103,7 +103,7 @@ fn first_fault_time(script: &[Scripted]) -> Option<Time> {
 /// Parses the settings to vary, and checks that they can be combined.
 fn parse_axes(texts: &[String], scenario: &Scenario) -> Result<Vec<Axis>, LocalizedText> {
     if texts.len() > MAX_AXES {
-        return Err(Phrase::SweepTooManyAxes.into());
+        return Err(phrase::SweepTooManyAxes.into());
     }
 
     let axes = texts.iter().map(|text| Axis::parse(text, scenario)).collect::<Result<Vec<_>, _>>()?;
@@ -113,7 +113,7 @@ fn parse_axes(texts: &[String], scenario: &Scenario) -> Result<Vec<Axis>, Locali
 
     let variant_count: usize = axes.iter().map(|axis| axis.values.len()).product();
     if variant_count > MAX_VARIANTS {
-        return Err(Phrase::SweepTooManyVariants.with("count", variant_count as u64).with("most", MAX_VARIANTS as u64));
+        return Err(phrase::SweepTooManyVariants.with("count", variant_count as u64).with("most", MAX_VARIANTS as u64));
     }
     Ok(axes)
 }
@@ -203,7 +203,7 @@ impl Sweep {
             }
             last_episode.simulate(&mut simulation, self.until);
             if simulation.has_reached_limit() {
-                return Err(Phrase::SweepRunTooLarge.into());
+                return Err(phrase::SweepRunTooLarge.into());
             }
 
             tally.several_leaders += u32::from(simulation.world.serving_leaders().count() > 1);

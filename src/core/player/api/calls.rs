@@ -9,7 +9,7 @@ use crate::scenario::format::read::read_action;
 use crate::scenario::syntax::{DocError, Node, Position, Value};
 use crate::scenario::{Scenario, limits};
 use crate::sim::{Action, Event, Trace};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, phrase};
 
 /// A parsed and validated API call.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,7 +39,7 @@ pub struct EventRange {
 impl EventRange {
     /// Parses the argument of an `events` call.
     fn from_argument(argument: &Node<'_>) -> Result<Self, DocError> {
-        argument.check_fields(Phrase::CallEventsOption, &["from_ms", "to_ms", "after"])?;
+        argument.check_fields(phrase::CallEventsOption, &["from_ms", "to_ms", "after"])?;
 
         let mut range = Self { from: Time::ZERO, to: Time::MAX, after: 0 };
         if argument.get("from_ms").is_some() {
@@ -49,7 +49,7 @@ impl EventRange {
             range.to = parse_time(argument, "to_ms")?;
         }
         if let Some(after) = argument.get("after") {
-            range.after = after.read_integer(Phrase::CallEvent, 0, u32::MAX.into())? as u32;
+            range.after = after.read_integer(phrase::CallEvent, 0, u32::MAX.into())? as u32;
         }
         Ok(range)
     }
@@ -76,7 +76,7 @@ impl EventRange {
 }
 
 fn parse_time(argument: &Node<'_>, field: &'static str) -> Result<Time, DocError> {
-    let micros = argument.require_field(field)?.read_micros(Phrase::CallInstant, limits::TIME_MAX)?;
+    let micros = argument.require_field(field)?.read_micros(phrase::CallInstant, limits::TIME_MAX)?;
     Ok(Time(micros))
 }
 
@@ -103,7 +103,7 @@ impl Call {
             "events" => Self::Events(EventRange::from_argument(&node)?),
             "snapshot" => Self::Snapshot,
             "scenario" => Self::Scenario,
-            _ => return Err(DocError::unknown(Position::NOWHERE, Phrase::CallUnknown, name, CALL_NAMES)),
+            _ => return Err(DocError::unknown(Position::NOWHERE, phrase::CallUnknown, name, CALL_NAMES)),
         };
         Ok(call)
     }

@@ -6,7 +6,7 @@ use super::votes::{Advantage, Obstruction, acked_candidate, advantage, current_p
 use crate::mon::message::{Body, Probe, ProbeOp};
 use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Strategy, Time, Timer};
 use crate::sim::{Event, EventKind, Flight, MonSet, Session, Share, Task, World};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 /// How far a clock jump, a pause or a slow link must move an event for a step to mention it.
 const MIN_NOTABLE_SHIFT: Span = Span::from_secs(1);
@@ -446,20 +446,20 @@ pub(super) fn refusal(branch: Branch, leader: &Monitor, world: &World) -> Option
     };
     Some(match branch {
         Branch::RequestRemove1 => match named_member() {
-            None => Phrase::RefusalNotMember,
-            name if name == leader.newest_map().rules.tiebreaker => Phrase::RefusalTiebreaker,
-            _ => Phrase::RefusalLastMonitor,
+            None => phrase::RefusalNotMember,
+            name if name == leader.newest_map().rules.tiebreaker => phrase::RefusalTiebreaker,
+            _ => phrase::RefusalLastMonitor,
         },
-        Branch::RequestJoin1 if named_member().is_some() => Phrase::RefusalAlreadyMember,
-        Branch::RequestJoin1 | Branch::RequestNowhere => Phrase::RefusalNoLocation,
-        Branch::RequestRules1 if !leader.edition.has_rules() => Phrase::RefusalUnsupported,
-        Branch::RequestRules1 if leader.newest_map().rules.strategy == Strategy::Classic => Phrase::RefusalClassic,
-        Branch::RequestRules1 => Phrase::RefusalUnchanged,
-        Branch::RequestLast => Phrase::RefusalLastLeader,
-        Branch::RequestStretch => Phrase::RefusalStretchStrategy,
-        Branch::RequestNoStretch => Phrase::RefusalNoStretch,
-        Branch::RequestUnknown => Phrase::RefusalNotMember,
-        Branch::RequestDataSite => Phrase::RefusalDataSite,
+        Branch::RequestJoin1 if named_member().is_some() => phrase::RefusalAlreadyMember,
+        Branch::RequestJoin1 | Branch::RequestNowhere => phrase::RefusalNoLocation,
+        Branch::RequestRules1 if !leader.edition.has_rules() => phrase::RefusalUnsupported,
+        Branch::RequestRules1 if leader.newest_map().rules.strategy == Strategy::Classic => phrase::RefusalClassic,
+        Branch::RequestRules1 => phrase::RefusalUnchanged,
+        Branch::RequestLast => phrase::RefusalLastLeader,
+        Branch::RequestStretch => phrase::RefusalStretchStrategy,
+        Branch::RequestNoStretch => phrase::RefusalNoStretch,
+        Branch::RequestUnknown => phrase::RefusalNotMember,
+        Branch::RequestDataSite => phrase::RefusalDataSite,
         _ => return None,
     })
 }

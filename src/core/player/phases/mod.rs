@@ -21,7 +21,7 @@ use super::episodes::fault::Fault;
 use crate::mon::{MonId, Span, Time, Timer};
 use crate::player::episodes::fault::faults_in_force;
 use crate::sim::{Trace, World};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 pub(crate) use burst::is_non_periodic;
 use reader::PhaseClassifier;
 
@@ -64,16 +64,16 @@ impl PhaseKind {
 
     pub const fn label(self) -> Phrase {
         match self {
-            Self::Quorum => Phrase::PhaseQuorum,
-            Self::Blocked => Phrase::PhaseBlocked,
-            Self::Detect => Phrase::PhaseDetect,
-            Self::Probe => Phrase::PhaseProbe,
-            Self::Propose => Phrase::PhasePropose,
-            Self::Vote => Phrase::PhaseVote,
-            Self::Wait => Phrase::PhaseWait,
-            Self::Victory => Phrase::PhaseVictory,
-            Self::Recover => Phrase::PhaseRecover,
-            Self::Commit => Phrase::PhaseCommit,
+            Self::Quorum => phrase::PhaseQuorum,
+            Self::Blocked => phrase::PhaseBlocked,
+            Self::Detect => phrase::PhaseDetect,
+            Self::Probe => phrase::PhaseProbe,
+            Self::Propose => phrase::PhasePropose,
+            Self::Vote => phrase::PhaseVote,
+            Self::Wait => phrase::PhaseWait,
+            Self::Victory => phrase::PhaseVictory,
+            Self::Recover => phrase::PhaseRecover,
+            Self::Commit => phrase::PhaseCommit,
         }
     }
 }

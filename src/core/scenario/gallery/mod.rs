@@ -9,7 +9,7 @@ pub(crate) use translation::{display_title, text_identity};
 
 use super::Scenario;
 use crate::mon::{ElectionRule, Time, named};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 /// The slug of the default scenario.
 pub const FIRST: &str = "leader-dies";
@@ -77,12 +77,12 @@ impl Entry {
 named! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Group by title -> Phrase {
-        FirstSteps => Phrase::GalleryFirstSteps,
-        Failures => Phrase::GalleryFailures,
-        Networks => Phrase::GalleryNetworks,
-        Membership => Phrase::GalleryMembership,
-        Strategies => Phrase::GalleryStrategies,
-        Rare => Phrase::GalleryRare,
+        FirstSteps => phrase::GalleryFirstSteps,
+        Failures => phrase::GalleryFailures,
+        Networks => phrase::GalleryNetworks,
+        Membership => phrase::GalleryMembership,
+        Strategies => phrase::GalleryStrategies,
+        Rare => phrase::GalleryRare,
     }
 }
 

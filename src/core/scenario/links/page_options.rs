@@ -7,7 +7,7 @@ use crate::scenario::format::keywords::strip_mon_prefix;
 use crate::scenario::format::read::check_name;
 use crate::scenario::syntax::{DocError, Number, Position, quoted, shorten};
 use crate::scenario::{Scenario, gallery};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 named! {
     /// A part of the page that an option can show or select.
@@ -63,7 +63,7 @@ pub enum MonRef {
 impl MonRef {
     pub fn find(&self, scenario: &Scenario) -> Result<MonId, DocError> {
         let names: Vec<&str> = scenario.monitors.iter().map(|mon| mon.name.as_str()).collect();
-        let unknown_mon_error = |reference: &str| unknown_value_error("mon", Phrase::DocMonHere, reference, &names);
+        let unknown_mon_error = |reference: &str| unknown_value_error("mon", phrase::DocMonHere, reference, &names);
         match self {
             Self::Rank(rank) => {
                 let id = scenario.by_rank().get(usize::from(*rank)).copied();
@@ -82,17 +82,17 @@ pub fn find_built_in_slug(slug: &str) -> Result<&'static str, DocError> {
         Some(entry) => Ok(entry.slug),
         None => {
             let slugs: Vec<&str> = gallery::GALLERY.iter().map(|entry| entry.slug).collect();
-            Err(unknown_value_error("scenario", Phrase::LinkScenario, slug, &slugs))
+            Err(unknown_value_error("scenario", phrase::LinkScenario, slug, &slugs))
         }
     }
 }
 
 pub fn parse_seed(value: &str) -> Result<u64, DocError> {
-    parse_number("seed", value, 1, (0, u64::MAX), Phrase::DocWholeNumber)
+    parse_number("seed", value, 1, (0, u64::MAX), phrase::DocWholeNumber)
 }
 
 pub fn parse_theme(value: &str) -> Result<Theme, DocError> {
-    Ok(Theme::ALL[parse_choice("theme", Phrase::LinkTheme, value, &Theme::NAMES)?])
+    Ok(Theme::ALL[parse_choice("theme", phrase::LinkTheme, value, &Theme::NAMES)?])
 }
 
 /// Parses a monitor reference. A number is an initial rank, and anything else is a name.
@@ -101,7 +101,7 @@ pub fn parse_monitor(value: &str) -> Result<MonRef, DocError> {
     if Number::parse(value).is_none() && check_name(name).is_ok() {
         return Ok(MonRef::Name(name.to_owned()));
     }
-    value.parse().map(MonRef::Rank).map_err(|_| invalid_value_error("mon", value, Phrase::DocMon))
+    value.parse().map(MonRef::Rank).map_err(|_| invalid_value_error("mon", value, phrase::DocMon))
 }
 
 /// Parses a number, multiplies it by `scale`, and checks that the result is in the inclusive range.
@@ -127,7 +127,7 @@ pub fn parse_flag(name: &str, value: &str) -> Result<bool, DocError> {
         "0" | "false" => Ok(false),
         // HTML allows a boolean attribute to repeat its name, as in `autoplay="autoplay"`.
         _ if value == name => Ok(true),
-        _ => Err(invalid_value_error(name, value, Phrase::DocFlag)),
+        _ => Err(invalid_value_error(name, value, phrase::DocFlag)),
     }
 }
 

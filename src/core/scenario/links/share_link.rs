@@ -11,7 +11,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use crate::scenario::Scenario;
 use crate::scenario::recovery::{PartialParse, parse_with_recovery};
 use crate::scenario::syntax::{DocError, Position};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// The maximum number of invalid lines to report for a link.
 const MAX_REPORTED_ERRORS: usize = 3;
@@ -63,9 +63,9 @@ pub fn read_valid_lines(text: &str) -> (Option<Scenario>, Vec<DocError>) {
     let PartialParse { scenario, mut errors, .. } = parse_with_recovery(text);
     if !errors.is_empty() {
         let (max_errors, summary_phrase) = if scenario.is_some() {
-            (MAX_REPORTED_ERRORS, Phrase::LinkPartShown)
+            (MAX_REPORTED_ERRORS, phrase::LinkPartShown)
         } else {
-            (1, Phrase::LinkNothingShown)
+            (1, phrase::LinkNothingShown)
         };
         errors.truncate(max_errors);
         errors.push(DocError::new(Position::NOWHERE, summary_phrase));

@@ -6,7 +6,7 @@ use super::script_state::ScriptState;
 use crate::mon::Time;
 use crate::scenario::{By, Scenario};
 use crate::sim::Action;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 const MAX_MISTAKES: usize = 20;
 /// The actions of a lesson with more combinations of answers are not checked.
@@ -31,7 +31,7 @@ pub(super) fn check(scenario: &Scenario, lines: &[ScriptLine], controls: &[Actio
         let is_ever_useful = results.any(|(other, reason)| other.entry.action == entry.action && reason.is_none());
         if *source != Source::Every || !is_ever_useful {
             let line = scenario.action_line_with_names(entry.at, &entry.action);
-            let message = Phrase::MistakeNoEffect.with("action", line).with("reason", reason.clone());
+            let message = phrase::MistakeNoEffect.with("action", line).with("reason", reason.clone());
             mistakes.push(AuthorMistake::error(*position, message));
         }
     }

@@ -6,7 +6,7 @@ use crate::scenario::Scenario;
 use crate::scenario::format::find_field;
 use crate::scenario::format::text::format_answer_list;
 use crate::scenario::syntax::{Data, Value};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 const ASTERISKS: [char; 2] = ['*', '＊'];
 /// Words that ask for a count, in each language of the page.
@@ -29,16 +29,16 @@ fn check_question(question: &Value, rank_count: usize) -> Option<AuthorMistake> 
     let has_misplaced_asterisk = list.items().iter().any(has_doubtful_mark);
 
     let (phrase, corrected_answers, is_error) = if has_misplaced_asterisk {
-        (Phrase::MistakeAsteriskBefore, answers.clone(), true)
+        (phrase::MistakeAsteriskBefore, answers.clone(), true)
     } else if let Some(corrected_answers) = move_asterisks_out_of_quotes(&answers) {
         // An asterisk in every answer may be a wildcard, as in a poll between `"mon.*"` and `"osd.*"`.
         let may_be_wildcard = answers.len() > 1 && corrected_answers.iter().all(|(_, has_asterisk)| *has_asterisk);
-        (Phrase::MistakeAsteriskQuoted, corrected_answers, !may_be_wildcard)
+        (phrase::MistakeAsteriskQuoted, corrected_answers, !may_be_wildcard)
     } else {
         let prompt = text_of(question, "question").to_lowercase();
         let corrected_answers = add_unit_to_counts(&answers, &prompt, rank_count)?;
         let may_mean_ranks = MONITOR_QUESTIONS.iter().any(|words| prompt.contains(words));
-        (Phrase::MistakeCountAsRank, corrected_answers, !may_mean_ranks)
+        (phrase::MistakeCountAsRank, corrected_answers, !may_mean_ranks)
     };
 
     let correction = format_answer_list(&corrected_answers);

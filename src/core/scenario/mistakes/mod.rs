@@ -15,7 +15,7 @@ mod setup;
 use super::syntax::{DocError, Position, Value};
 use super::{Condition, Origin, Scenario};
 use crate::sim::Action;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 pub use claims::{has_expectation, looks_like_claim};
 pub use joined_lines::has_joined_lines;
 pub use names::check_references;
@@ -108,6 +108,6 @@ pub(crate) fn check_conditions(conditions: &[Condition], at: Position, scenario:
         if edition == scenario.edition {
             return None;
         }
-        Some(AuthorMistake::error(at, Phrase::MistakeBranch.with("id", branch.id()).with("edition", edition.name())))
+        Some(AuthorMistake::error(at, phrase::MistakeBranch.with("id", branch.id()).with("edition", edition.name())))
     })
 }

@@ -7,7 +7,7 @@ use crate::scenario::format::find_field;
 use crate::scenario::format::keywords::{all_keywords, strip_mon_prefix};
 use crate::scenario::syntax::{Data, Value};
 use crate::scenario::{By, Scenario};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 const NUMBER_WORDS: &str = "one two three four five six seven eight nine ten eleven twelve";
 const CONNECTIVES: &str = "and und etc or to through with plus the are is at in not down again now \
@@ -37,14 +37,14 @@ pub(super) fn check_members(scenario: &Scenario, tree: &Value) -> Option<AuthorM
     let is_suspect =
         |word: &str| is_connective(word) || word.contains("..") || (is_single_word && means_several_monitors(word));
     if let Some(word) = words.into_iter().find(|word| is_suspect(word)) {
-        let message = Phrase::MistakeName.with("word", word).with("count", scenario.monmap_size() as u64);
+        let message = phrase::MistakeName.with("word", word).with("count", scenario.monmap_size() as u64);
         let item = value.items().iter().find(|item| text_of(item) == Some(word))?;
         return Some(AuthorMistake::error(item.at, message));
     }
 
     let last = value.items().last().unwrap_or(value);
     let has_lost_period = last.source_text().ends_with('.') && text_of(last) != Some(last.source_text());
-    has_lost_period.then(|| AuthorMistake::warning(last.at, Phrase::MistakePeriod.with("word", last.source_text())))
+    has_lost_period.then(|| AuthorMistake::warning(last.at, phrase::MistakePeriod.with("word", last.source_text())))
 }
 
 /// Whether a word is a count, a range, or names without spaces between them, such as `abc`.
@@ -119,7 +119,7 @@ fn check_rank(scenario: &Scenario, rank: u64) -> Option<LocalizedText> {
 
     let number = rank.to_string();
     let is_other_name = *name != number && scenario.monitors.iter().any(|mon| mon.name == number);
-    is_other_name.then(|| Phrase::MistakeRank.with("number", number).with("name", name))
+    is_other_name.then(|| phrase::MistakeRank.with("number", number).with("name", name))
 }
 
 /// Checks a name that `boot` or `add` introduces.
@@ -128,13 +128,13 @@ fn check_new_name(scenario: &Scenario, word: &str) -> Option<LocalizedText> {
 
     let members = || scenario.monitors.iter().filter(|mon| mon.is_member).map(|mon| mon.name.as_str());
     if let Some(member) = members().find(|member| is_misspelling(&new_monitor.name, member)) {
-        return Some(Phrase::MistakeSimilarName.with("word", word).with("name", member));
+        return Some(phrase::MistakeSimilarName.with("word", word).with("name", member));
     }
 
     // A word such as `a-c` is not suspect if a member's name looks like a range too.
     let is_member_range = (is_range(word) || word.contains("..")) && !members().any(is_range);
     let is_suspect = is_listed(word, GROUP_WORDS) || is_connective(word) || is_member_range;
-    is_suspect.then(|| Phrase::MistakeNewName.with("word", word))
+    is_suspect.then(|| phrase::MistakeNewName.with("word", word))
 }
 
 fn is_misspelling(name: &str, member: &str) -> bool {

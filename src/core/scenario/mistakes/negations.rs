@@ -4,7 +4,7 @@ use super::AuthorMistake;
 use super::positions::list_items;
 use crate::scenario::format::find_field;
 use crate::scenario::syntax::Value;
-use crate::text::Phrase;
+use crate::text::phrase;
 
 pub(super) fn check_negations(tree: &Value) -> Vec<AuthorMistake> {
     list_items(tree, "expect").iter().filter_map(check_expectation).collect()
@@ -20,7 +20,7 @@ fn check_expectation(expectation: &Value) -> Option<AuthorMistake> {
         None => ("by", find_field(expectation.fields(), "by_ms")?),
     };
     let line_start = format!("expect {preposition} {} never ", time.source_text());
-    let message = Phrase::MistakeNeverSemicolon
+    let message = phrase::MistakeNeverSemicolon
         .with("line", format!("{line_start}{second_claim}"))
         .with("conditions", claims.join(" "));
     let correction = format!("never {}", claims.join(&format!("\n{line_start}")));

@@ -2,12 +2,12 @@
 
 use super::AuthorMistake;
 use crate::scenario::syntax::{Data, Value, has_ambiguous_comma, parse_time};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// Returns a warning for each number in `value` whose period may be a thousands separator.
 pub fn ambiguous_numbers(value: &Value) -> Vec<AuthorMistake> {
     if matches!(value.data, Data::Number(_)) && may_separate_thousands(value.source_text()) {
-        return vec![AuthorMistake::warning(value.at, Phrase::MistakeDecimalPoint.with("word", value.source_text()))];
+        return vec![AuthorMistake::warning(value.at, phrase::MistakeDecimalPoint.with("word", value.source_text()))];
     }
 
     let field_values = value.fields().iter().map(|field| &field.value);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::mon::MonId;
 use crate::scenario::Scenario;
 use crate::sim::{Action, HealLink, Starts};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Process {
@@ -62,7 +62,7 @@ impl<'a> ScriptState<'a> {
             Action::Add(mon) => {
                 let spec = &self.scenario.monitors[mon.index()];
                 let is_surely_member = spec.is_member && !self.can_exit && !self.scenario.is_new();
-                is_surely_member.then(|| Phrase::MistakeMember.with("name", &spec.name))
+                is_surely_member.then(|| phrase::MistakeMember.with("name", &spec.name))
             }
             Action::Disallow(mon) => {
                 self.ever_disallowed.insert(*mon);
@@ -70,7 +70,7 @@ impl<'a> ScriptState<'a> {
             }
             // Stretch mode disallows leaders too.
             Action::Allow(mon) if self.scenario.tiebreaker.is_none() && !self.ever_disallowed.contains(mon) => {
-                Some(Phrase::MistakeAllowed.with("name", &self.scenario.monitors[mon.index()].name))
+                Some(phrase::MistakeAllowed.with("name", &self.scenario.monitors[mon.index()].name))
             }
             Action::Remove(_) => {
                 self.can_exit = true;
@@ -107,7 +107,7 @@ impl<'a> ScriptState<'a> {
         let ignored_in: &[_] = if self.can_exit { &[] } else { &[Process::Running, Process::Paused] };
         let reason = self.change(mons, ignored_in, |old| if old == Process::Down { Process::Running } else { old });
         let has_no_effect = reason.is_some();
-        has_no_effect.then(|| Phrase::MistakeStarted.with("name", &self.scenario.monitors[mons[0].index()].name))
+        has_no_effect.then(|| phrase::MistakeStarted.with("name", &self.scenario.monitors[mons[0].index()].name))
     }
 
     /// Applies `next` to the state of each of `mons`, unless the action is ignored in that state. Returns the reason if
@@ -132,9 +132,9 @@ impl<'a> ScriptState<'a> {
 
         let index = mons.first()?.index();
         let phrase = match self.processes[index] {
-            Process::Down => Phrase::MistakeDown,
-            Process::Paused => Phrase::MistakePaused,
-            Process::Running | Process::Unknown => Phrase::MistakeNotPaused,
+            Process::Down => phrase::MistakeDown,
+            Process::Paused => phrase::MistakePaused,
+            Process::Running | Process::Unknown => phrase::MistakeNotPaused,
         };
         Some(phrase.with("name", &self.scenario.monitors[index].name))
     }
@@ -166,7 +166,7 @@ impl<'a> ScriptState<'a> {
         }
 
         let heals_nothing = matches!(action, Action::Heal(_)) && self.faulty_links.len() == old_fault_count;
-        heals_nothing.then(|| Phrase::MistakeNotCut.into())
+        heals_nothing.then(|| phrase::MistakeNotCut.into())
     }
 
     fn break_link(&mut self, from: MonId, to: MonId, both_directions: bool) {

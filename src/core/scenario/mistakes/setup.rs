@@ -10,7 +10,7 @@ use crate::scenario::settings::{Group, Setting};
 use crate::scenario::syntax::{Position, Value};
 use crate::scenario::{By, Change, Condition, Origin, Scenario};
 use crate::sim::{Action, Starts};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 pub(super) fn check(
     scenario: &Scenario,
@@ -65,7 +65,7 @@ fn check_never_started(
         conditions.any(|condition| matches!(condition, Condition::State(id, State::Down) if is_left_down(*id)));
     let severity = if is_expected { Severity::Warning } else { Severity::Error };
     let at = scenario.startup_index().map_or(Position::NOWHERE, |index| item_position(tree, "script", index));
-    Some(AuthorMistake::new(severity, at, Phrase::RemarkDown.with("mons", mon_names)))
+    Some(AuthorMistake::new(severity, at, phrase::RemarkDown.with("mons", mon_names)))
 }
 
 /// Reports leaders that are disallowed under the classic strategy, which ignores that list.
@@ -91,7 +91,7 @@ fn check_ignored_disallow(
 
     let is_disallowed = |id| scenario.disallowed.contains(&id) || actions.contains(&Action::Disallow(id));
     let mon_names = scenario.join_mon_names_where(is_disallowed)?;
-    Some(AuthorMistake::error(at, Phrase::RemarkUnheeded.with("mons", mon_names)))
+    Some(AuthorMistake::error(at, phrase::RemarkUnheeded.with("mons", mon_names)))
 }
 
 /// Reports the first `disallow` that precedes any change of strategy. `actions` must start under the classic strategy,
@@ -99,7 +99,7 @@ fn check_ignored_disallow(
 pub fn check_disallow(actions: &[Action], scenario: &Scenario) -> Option<LocalizedText> {
     actions.iter().take_while(|action| !leaves_classic(action)).find_map(|action| {
         let Action::Disallow(mon) = action else { return None };
-        Some(Phrase::MistakeClassic.with("name", &scenario.monitors[mon.index()].name))
+        Some(phrase::MistakeClassic.with("name", &scenario.monitors[mon.index()].name))
     })
 }
 
@@ -118,7 +118,7 @@ fn check_stretch_sites(scenario: &Scenario, tree: &Value) -> Option<AuthorMistak
         return None;
     }
 
-    let message = Phrase::RemarkNoSites.with("mon", tiebreaker.name.as_str());
+    let message = phrase::RemarkNoSites.with("mon", tiebreaker.name.as_str());
     Some(AuthorMistake::warning(field_position(tree, "tiebreaker"), message))
 }
 
@@ -134,7 +134,7 @@ fn check_release_too_new(scenario: &Scenario, tree: &Value) -> Option<AuthorMist
         own_release.is_some_and(|release| !scenario.edition.can_use_map_of(release, default_min_release))
     };
     let mon_names = scenario.join_mon_names_where(exits_on_boot)?;
-    let message = Phrase::RemarkTooNew.with("mons", mon_names).with("release", default_min_release.name());
+    let message = phrase::RemarkTooNew.with("mons", mon_names).with("release", default_min_release.name());
     Some(AuthorMistake::error(field_position(tree, "mon"), message))
 }
 
@@ -175,11 +175,11 @@ fn check_option(scenario: &Scenario, option_index: usize, at: Position) -> Optio
         scenario.edition == Edition::Modern || scenario.compare.contains(&Change::Edition(Edition::Modern));
 
     let phrase = if option.idle {
-        Phrase::RemarkIdle
+        phrase::RemarkIdle
     } else if needs_modern_edition && !has_modern_run {
-        Phrase::RemarkModern
+        phrase::RemarkModern
     } else if is_strategy_option && !scenario.is_new() {
-        Phrase::RemarkNewOnly
+        phrase::RemarkNewOnly
     } else {
         return None;
     };
@@ -192,7 +192,7 @@ fn check_simultaneous_notes(scenario: &Scenario, tree: &Value) -> Vec<AuthorMist
     for (index, [note, next]) in scenario.notes.array_windows().enumerate() {
         if note.at == next.at {
             let at = items.get(index + 1).map_or(Position::NOWHERE, |item| item.at);
-            mistakes.push(AuthorMistake::error(at, Phrase::RemarkNotes.with("time", note.at.to_string())));
+            mistakes.push(AuthorMistake::error(at, phrase::RemarkNotes.with("time", note.at.to_string())));
         }
     }
     mistakes

@@ -9,7 +9,7 @@ use crate::scenario::{
     By, Change, Condition, Every, Origin, Question, ReportedLeader, Scenario, Scripted, Then, action_name, limits,
 };
 use crate::sim::{Action, Network, Share};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, phrase};
 
 /// The parts of a scenario that were dropped because they do not fit the new settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -343,7 +343,7 @@ impl Scenario {
 
     /// Replaces the title with that of Sandbox. It is stored in English, and translated when it is displayed.
     pub fn use_sandbox_title(&mut self) {
-        self.title = Lang::En.owned(Phrase::NavSandboxTitle);
+        self.title = Lang::En.owned(phrase::NavSandboxTitle);
         self.title_translations.clear();
     }
 }

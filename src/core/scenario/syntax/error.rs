@@ -4,7 +4,7 @@ use std::fmt;
 use std::ops::Deref;
 
 use super::spelling::intended_word;
-use crate::text::{Arg, Lang, LocalizedText, Phrase, passwords};
+use crate::text::{Arg, Lang, LocalizedText, passwords, phrase};
 
 /// A position in a document, as a 1-based line and column. Line 0 marks a value that has no source text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,17 +70,17 @@ impl DocError {
     }
 
     pub fn expected(position: Position, found: impl Into<LocalizedText>, expected: impl Into<LocalizedText>) -> Self {
-        Self::new(position, Phrase::DocExpected.with("expected", expected.into()).with("found", found.into()))
+        Self::new(position, phrase::DocExpected.with("expected", expected.into()).with("found", found.into()))
     }
 
     /// Creates the error for a word that is not one of `valid_words`. `kind` describes what was expected, such as "an
     /// action".
     pub fn unknown(position: Position, kind: impl Into<LocalizedText>, word: &str, valid_words: &[&str]) -> Self {
         let message = match intended_word(word, valid_words) {
-            Some(candidate) => Phrase::DocUnknownNear.with("near", candidate),
+            Some(candidate) => phrase::DocUnknownNear.with("near", candidate),
             // Omit the valid choices if there are too many to read in one message.
-            None if valid_words.is_empty() || valid_words.len() > 14 => Phrase::DocUnknown.into(),
-            None => Phrase::DocUnknownAmong.with("known", valid_words.join(", ")),
+            None if valid_words.is_empty() || valid_words.len() > 14 => phrase::DocUnknown.into(),
+            None => phrase::DocUnknownAmong.with("known", valid_words.join(", ")),
         };
         Self::new(position, message.with("word", shorten(word)).with("kind", kind.into()))
     }
@@ -103,14 +103,14 @@ impl DocError {
     pub fn text(&self, lang: Lang) -> String {
         let message = self.message.text(lang);
         let line_and_column =
-            Phrase::DocPlace.with("line", u64::from(self.line)).with("column", u64::from(self.column));
+            phrase::DocPlace.with("line", u64::from(self.line)).with("column", u64::from(self.column));
         let location: Arg = match (self.path.as_str(), self.line) {
             ("", 0) => return message,
             ("", _) => line_and_column.into(),
             (path, 0) => path.into(),
-            (path, _) => Phrase::DocPath.with("path", path).with("place", line_and_column).into(),
+            (path, _) => phrase::DocPath.with("path", path).with("place", line_and_column).into(),
         };
-        Phrase::DocAt.with("place", location).with("what", message).text(lang)
+        phrase::DocAt.with("place", location).with("what", message).text(lang)
     }
 }
 
@@ -123,7 +123,7 @@ impl fmt::Display for DocError {
 impl std::error::Error for DocError {}
 
 pub fn quoted(word: &str) -> LocalizedText {
-    Phrase::DocWord.with("word", shorten(word))
+    phrase::DocWord.with("word", shorten(word))
 }
 
 /// Truncates a long word with an ellipsis, for use in an error message.
@@ -144,7 +144,7 @@ mod tests {
     #[test]
     fn message_includes_available_position_and_path() {
         let position = Position { line: 4, column: 9 };
-        let error = DocError::unknown(position, Phrase::DocAction, "kil", &["boot", "kill"]);
+        let error = DocError::unknown(position, phrase::DocAction, "kil", &["boot", "kill"]);
         assert_eq!(error.to_string(), "line 4, column 9: `kil` is not an action; did you mean `kill`?");
         let json_error = error.with_path("script[3].do".to_owned());
         assert_eq!(

@@ -4,13 +4,13 @@ use super::Number;
 use super::cursor::Cursor;
 use super::error::{DocError, quoted};
 use super::value::{DEPTH_MAX, Data, Field, Value};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 pub fn parse(text: &str) -> Result<Value, DocError> {
     let mut cursor = Cursor::new(text);
     let value = parse_value(&mut cursor)?;
     cursor.skip_whitespace();
-    if cursor.peek().is_none() { Ok(value) } else { Err(unexpected_char_error(&cursor, Phrase::DocEnd)) }
+    if cursor.peek().is_none() { Ok(value) } else { Err(unexpected_char_error(&cursor, phrase::DocEnd)) }
 }
 
 /// Parses one value, and advances the cursor past it.
@@ -22,22 +22,22 @@ fn parse_value_at_depth(cursor: &mut Cursor<'_>, depth: usize) -> Result<Value, 
     cursor.skip_whitespace();
     let position = cursor.position;
     if depth >= DEPTH_MAX {
-        return Err(DocError::new(position, Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
+        return Err(DocError::new(position, phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
     }
 
     let data = match cursor.peek() {
         Some('{') => {
             let parse_member = |cursor: &mut Cursor<'_>| parse_field(cursor, depth + 1);
-            Data::Object(parse_comma_separated(cursor, '}', Phrase::DocCommaOrBrace, parse_member)?)
+            Data::Object(parse_comma_separated(cursor, '}', phrase::DocCommaOrBrace, parse_member)?)
         }
         Some('[') => {
             let parse_element = |cursor: &mut Cursor<'_>| parse_value_at_depth(cursor, depth + 1);
-            Data::List(parse_comma_separated(cursor, ']', Phrase::DocCommaOrBracket, parse_element)?)
+            Data::List(parse_comma_separated(cursor, ']', phrase::DocCommaOrBracket, parse_element)?)
         }
         Some('"') => Data::Text(parse_string(cursor)?),
         Some('-' | '0'..='9') => parse_number(cursor)?,
         Some('a'..='z') => parse_literal(cursor)?,
-        _ => return Err(unexpected_char_error(cursor, Phrase::DocValue)),
+        _ => return Err(unexpected_char_error(cursor, phrase::DocValue)),
     };
     Ok(Value::new(position, data))
 }
@@ -46,13 +46,13 @@ fn parse_field(cursor: &mut Cursor<'_>, depth: usize) -> Result<Field, DocError>
     cursor.skip_whitespace();
     let position = cursor.position;
     if cursor.peek() != Some('"') {
-        return Err(unexpected_char_error(cursor, Phrase::DocFieldName));
+        return Err(unexpected_char_error(cursor, phrase::DocFieldName));
     }
     let name = parse_string(cursor)?;
 
     cursor.skip_whitespace();
     if !cursor.eat(':') {
-        return Err(unexpected_char_error(cursor, Phrase::DocColon));
+        return Err(unexpected_char_error(cursor, phrase::DocColon));
     }
 
     let value = parse_value_at_depth(cursor, depth)?;
@@ -87,7 +87,7 @@ fn parse_literal(cursor: &mut Cursor<'_>) -> Result<Data, DocError> {
         "null" => Ok(Data::Null),
         "true" => Ok(Data::Bool(true)),
         "false" => Ok(Data::Bool(false)),
-        _ => Err(DocError::unknown(position, Phrase::DocValue, text, &["true", "false", "null"])),
+        _ => Err(DocError::unknown(position, phrase::DocValue, text, &["true", "false", "null"])),
     }
 }
 
@@ -106,7 +106,7 @@ fn parse_number(cursor: &mut Cursor<'_>) -> Result<Data, DocError> {
     if ends_with_digit && unsigned_text.len() > 6 && sign_count < 2 && dot_count < 2 {
         return Ok(Data::Digits(text.to_owned()));
     }
-    Err(DocError::expected(position, Phrase::DocWord.with("word", text), Phrase::DocNumber))
+    Err(DocError::expected(position, phrase::DocWord.with("word", text), phrase::DocNumber))
 }
 
 fn parse_string(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
@@ -126,10 +126,10 @@ fn parse_string(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
                 Some('b') => text.push('\u{8}'),
                 Some('f') => text.push('\u{c}'),
                 Some('u') => text.push(parse_unicode_escape(cursor)?),
-                _ => return Err(DocError::new(position, Phrase::DocEscape)),
+                _ => return Err(DocError::new(position, phrase::DocEscape)),
             },
-            Some(_) => return Err(DocError::new(position, Phrase::DocBrokenString)),
-            None => return Err(DocError::new(opening_quote_position, Phrase::DocOpenString)),
+            Some(_) => return Err(DocError::new(position, phrase::DocBrokenString)),
+            None => return Err(DocError::new(opening_quote_position, phrase::DocOpenString)),
         }
     }
 }
@@ -153,7 +153,7 @@ fn parse_hex_code_unit(cursor: &mut Cursor<'_>) -> Result<u16, DocError> {
     for _ in 0..4 {
         let position = cursor.position;
         let Some(digit) = cursor.next().and_then(|c| c.to_digit(16)) else {
-            return Err(DocError::new(position, Phrase::DocHexDigits));
+            return Err(DocError::new(position, phrase::DocHexDigits));
         };
         code_unit = code_unit * 16 + digit as u16;
     }
@@ -165,7 +165,7 @@ fn unexpected_char_error(cursor: &Cursor<'_>, expected: Phrase) -> DocError {
     let found = match cursor.peek() {
         Some(c) if c.is_control() => quoted(&String::from_iter(c.escape_default())),
         Some(c) => quoted(&c.to_string()),
-        None => Phrase::DocEnd.into(),
+        None => phrase::DocEnd.into(),
     };
     DocError::expected(cursor.position, found, expected)
 }

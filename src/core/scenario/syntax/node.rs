@@ -4,7 +4,7 @@ use super::Number;
 use super::error::DocError;
 use super::value::{Data, Field, Value};
 use crate::scenario::limits::describe_time_limit;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 /// A value and its path from the document's root.
 #[derive(Clone, Copy)]
@@ -73,7 +73,7 @@ impl<'a> Node<'a> {
         if let Data::Object(fields) = &self.value.data {
             Ok(fields)
         } else {
-            Err(self.mismatch_error(Phrase::DocObject))
+            Err(self.mismatch_error(phrase::DocObject))
         }
     }
 
@@ -84,7 +84,7 @@ impl<'a> Node<'a> {
 
     /// Like [`Self::check_fields`], but the error for an unknown field mentions `object_name`.
     pub(crate) fn check_fields_of(&self, object_name: &str, allowed_names: &[&str]) -> Result<(), DocError> {
-        self.check_known_fields(Phrase::DocFieldOf, object_name, allowed_names)
+        self.check_known_fields(phrase::DocFieldOf, object_name, allowed_names)
     }
 
     fn check_known_fields(&self, kind: Phrase, object_name: &str, allowed_names: &[&str]) -> Result<(), DocError> {
@@ -99,7 +99,7 @@ impl<'a> Node<'a> {
                 return Err(error.at(field.at));
             }
             if fields[..i].iter().any(|earlier_field| earlier_field.name == field.name) {
-                return Err(node.error(Phrase::DocTwice.with("name", field.name.as_str())).at(field.at));
+                return Err(node.error(phrase::DocTwice.with("name", field.name.as_str())).at(field.at));
             }
         }
         Ok(())
@@ -121,7 +121,7 @@ impl<'a> Node<'a> {
 
     pub(crate) fn require_field<'b>(&'b self, name: &str) -> Result<Node<'b>, DocError> {
         self.get(name).ok_or_else(|| {
-            self.error(Phrase::DocMissing.with("name", name)).with_path(self.path_to(PathSegment::Field(name)))
+            self.error(phrase::DocMissing.with("name", name)).with_path(self.path_to(PathSegment::Field(name)))
         })
     }
 
@@ -131,7 +131,7 @@ impl<'a> Node<'a> {
 
     pub(crate) fn items<'b>(&'b self) -> Result<impl Iterator<Item = Node<'b>>, DocError> {
         let Data::List(items) = &self.value.data else {
-            return Err(self.mismatch_error(Phrase::DocList));
+            return Err(self.mismatch_error(phrase::DocList));
         };
         Ok(self.item_nodes(items))
     }
@@ -151,7 +151,7 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn text(&self) -> Result<&'a str, DocError> {
-        self.as_text().ok_or_else(|| self.mismatch_error(Phrase::DocText))
+        self.as_text().ok_or_else(|| self.mismatch_error(phrase::DocText))
     }
 
     pub(crate) fn as_text(&self) -> Option<&'a str> {
@@ -159,7 +159,7 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn bool(&self) -> Result<bool, DocError> {
-        if let Data::Bool(flag) = self.value.data { Ok(flag) } else { Err(self.mismatch_error(Phrase::DocFlag)) }
+        if let Data::Bool(flag) = self.value.data { Ok(flag) } else { Err(self.mismatch_error(phrase::DocFlag)) }
     }
 
     /// Reads an optional boolean field, which defaults to false.
@@ -177,19 +177,19 @@ impl<'a> Node<'a> {
         {
             return Ok(integer);
         }
-        Err(self.mismatch_error(Phrase::DocWhole.with("what", label).with("lowest", min).with("highest", max)))
+        Err(self.mismatch_error(phrase::DocWhole.with("what", label).with("lowest", min).with("highest", max)))
     }
 
     /// Reads a number of milliseconds, and returns it in microseconds. Fails if the result exceeds `max_us`.
     pub(crate) fn read_micros(&self, label: Phrase, max_us: u64) -> Result<u64, DocError> {
         let Some(number) = self.as_number() else {
-            return Err(self.mismatch_error(Phrase::DocMillis.with("what", label)));
+            return Err(self.mismatch_error(phrase::DocMillis.with("what", label)));
         };
         let Some(micros) = number.scaled(1_000) else {
-            return Err(self.mismatch_error(Phrase::DocMillisFine.with("what", label)));
+            return Err(self.mismatch_error(phrase::DocMillisFine.with("what", label)));
         };
         if micros > max_us {
-            let expected = Phrase::DocAtMost.with("what", label).with("most", describe_time_limit(max_us));
+            let expected = phrase::DocAtMost.with("what", label).with("most", describe_time_limit(max_us));
             return Err(self.mismatch_error(expected));
         }
         Ok(micros)

@@ -1,13 +1,11 @@
 //! The intermediate representation of every document format: a tree of values with source positions.
 
-use super::error::Position;
-use super::number::Number;
-
 use serde::{Serialize, Serializer};
 
-use super::error::{quoted, shorten};
+use super::error::{Position, quoted, shorten};
+use super::number::Number;
 use crate::mon::{Span, Time};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// The maximum nesting depth. Typical documents need five or six levels.
 pub const DEPTH_MAX: usize = 64;
@@ -71,14 +69,14 @@ impl Value {
             return quoted(source_text);
         }
         match &self.data {
-            Data::Null => Phrase::DocNothing.into(),
+            Data::Null => phrase::DocNothing.into(),
             Data::Bool(true) => quoted("true"),
             Data::Bool(false) => quoted("false"),
             Data::Number(number) => quoted(&number.to_string()),
-            Data::Text(text) if resembles_other_type(text) => Phrase::DocString.with("word", shorten(text)),
+            Data::Text(text) if resembles_other_type(text) => phrase::DocString.with("word", shorten(text)),
             Data::Digits(text) | Data::Text(text) => quoted(text),
-            Data::List(_) => Phrase::DocList.into(),
-            Data::Object(_) => Phrase::DocObject.into(),
+            Data::List(_) => phrase::DocList.into(),
+            Data::Object(_) => phrase::DocObject.into(),
         }
     }
 }

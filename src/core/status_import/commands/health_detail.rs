@@ -7,7 +7,7 @@ use super::super::wrapping::complete_name;
 use super::{LineCursor, ParseResult, ParsedOutput, text_field};
 use crate::scenario::syntax::{DocError, Node};
 use crate::status_import::observation::{Fact, Quorum};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// Parses the `MON_DOWN` check. The cursor is on an `is down` line, and the summary is above it or on the same line:
 ///
@@ -34,14 +34,14 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
         && let Some((last_name, peers)) = names.split_last()
     {
         let Some(name) = complete_name(last_name, &lines.lines[summary_index..], peers) else {
-            return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
+            return Some(Err(DocError::new(lines.position(), phrase::PrintedCutOff)));
         };
         mons[peers.len()].name = name;
     }
 
     mons.extend(lines.lines_ahead(MAX_LINES).iter().map_while(|line| parse_down_line(line)));
     if parse_mon_count(before_quorum).is_some_and(|mon_count| mon_count > mons.len()) {
-        return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
+        return Some(Err(DocError::new(lines.position(), phrase::PrintedCutOff)));
     }
 
     // If these lines come from a log, mark the quorum as assumed, because it may be out of date.
@@ -106,5 +106,5 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
 /// Reports a quorum with unknown members. Any response to `ceph health` proves that a quorum exists.
 fn quorum_with_unknown_members(node: &Node<'_>) -> ParsedOutput {
     let quorum = new_observation(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), Vec::new());
-    ParsedOutput::without_listing(vec![quorum], node.error(with_next_step(Phrase::GivenHealth)))
+    ParsedOutput::without_listing(vec![quorum], node.error(with_next_step(phrase::GivenHealth)))
 }

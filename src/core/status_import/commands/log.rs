@@ -4,7 +4,7 @@ use super::super::facts::new_observation;
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, ParsedOutput};
 use crate::status_import::observation::Fact;
-use crate::text::Phrase;
+use crate::text::phrase;
 
 #[derive(Clone, Copy)]
 struct RankedName<'a> {
@@ -48,9 +48,9 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     if let Ok(ParsedOutput { listing: Some(listing), observations, .. }) = &mut result {
         let names = members.iter().map(|member| member.name.to_owned()).collect();
         observations.push(new_observation(Fact::UndatedVictory, names));
-        listing.remarks.push(Phrase::GivenPastQuorum.into());
+        listing.remarks.push(phrase::GivenPastQuorum.into());
         if has_unnamed_mon {
-            listing.remarks.push(Phrase::GivenUnnamed.into());
+            listing.remarks.push(phrase::GivenUnnamed.into());
         }
     }
     Some(result)

@@ -27,7 +27,7 @@ use super::summary::ListedMon;
 use crate::mon::Release;
 use crate::scenario::syntax::json::print;
 use crate::scenario::syntax::{DocError, Node, Position};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// The parsed output of one command.
 #[derive(Default)]
@@ -165,7 +165,7 @@ fn parse_monmap(node: &Node<'_>) -> ParseResult {
         // Ranks are consecutive from 0, so a rank beyond the end of the list means that entries are missing.
         let max_rank = mons.items_or_self().filter_map(|mon| integer_field(&mon, "rank")).max();
         if max_rank.is_some_and(|max_rank| max_rank >= mons.items_or_self().count() as u64) {
-            return Err(mons.error(Phrase::PrintedCutOff));
+            return Err(mons.error(phrase::PrintedCutOff));
         }
     }
 

@@ -4,7 +4,7 @@ use super::{LineCursor, ParseResult, ParsedOutput, parse_monmap};
 use crate::scenario::format::keywords::STORED_MAP_COMMANDS;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Position};
 use crate::status_import::listing::parse_dump;
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// Maximum lines of one dump: enough for the header and every monitor, even if pasting added blank lines.
 const MAX_DUMP_LINES: usize = 80;
@@ -105,7 +105,7 @@ fn parse_dump_at(lines: &LineCursor<'_>, offset: usize) -> Option<ParseResult> {
     dump_lines.dedup();
     let ranks = dump_lines.iter().filter_map(|line| parse_rank(line));
     if ranks.enumerate().any(|(index, rank)| index != rank) {
-        return Some(Err(DocError::new(position, Phrase::PrintedCutOff)));
+        return Some(Err(DocError::new(position, phrase::PrintedCutOff)));
     }
 
     Some(match parse_dump(&dump_lines.join("\n"))? {

@@ -4,7 +4,7 @@ use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, ParsedOutput, integer_field, read_min_release, text_field};
 use crate::scenario::syntax::{DocError, Node};
 use crate::status_import::listing::{hint, parse_mon_stat};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// Like `parse_text`, but accepts only the `monmap e1: …` form, so that the line is attributed to `ceph status`.
 pub(super) fn parse_ceph_status_line(lines: &LineCursor<'_>) -> Option<ParseResult> {
@@ -43,7 +43,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
 
     let monmap_size = integer_field(node, "num_mons")? as usize;
     if monmap_size != summary.mons.len() {
-        let error = node.error(hint::with_advice(Phrase::PrintedMonStat.into()));
+        let error = node.error(hint::with_advice(phrase::PrintedMonStat.into()));
         return Some(Ok(ParsedOutput::without_listing(summary.partial_quorum(monmap_size), error)));
     }
     summary.finish()

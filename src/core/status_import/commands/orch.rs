@@ -9,7 +9,7 @@ use super::versions::parse_release;
 use super::{LineCursor, ParseResult, integer_field, item_row, quote_field, text_field};
 use crate::scenario::syntax::{DocError, Node};
 use crate::status_import::observation::{Fact, Uptime};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 const PS_COMMAND: &str = "ceph orch ps";
 const LS_COMMAND: &str = "ceph orch ls";
@@ -76,7 +76,7 @@ pub(super) fn parse_ps_json(node: &Node<'_>) -> Option<ParseResult> {
     }
 
     if mons.is_empty() {
-        return Some(Err(node.error(with_next_step(Phrase::GivenNoMons.with("command", PS_COMMAND)))));
+        return Some(Err(node.error(with_next_step(phrase::GivenNoMons.with("command", PS_COMMAND)))));
     }
     summarize(PS_COMMAND, mons)
 }
@@ -93,7 +93,7 @@ pub(super) fn parse_ls_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let hosts = words.last()?.split(';').filter(|host| !host.contains(':'));
     let mons: Vec<ListedMon> = hosts.map(|host| ListedMon::new(host, None)).collect();
     if mons.len() < MIN_PLACEMENT_HOSTS {
-        return Some(Err(DocError::new(lines.position(), with_next_step(Phrase::GivenCounted))));
+        return Some(Err(DocError::new(lines.position(), with_next_step(phrase::GivenCounted))));
     }
     summarize_service(mons, Some(running_count.into()))
 }
@@ -113,7 +113,7 @@ pub(super) fn parse_ls_json(node: &Node<'_>) -> Option<ParseResult> {
     let service = node.items_or_self().find(is_mon)?;
     let mons = placed_mons(&service).unwrap_or_default();
     if mons.len() < MIN_PLACEMENT_HOSTS {
-        return Some(Err(node.error(with_next_step(Phrase::GivenCounted))));
+        return Some(Err(node.error(with_next_step(phrase::GivenCounted))));
     }
     let running_count = service.get("status").and_then(|status| integer_field(&status, "running"));
     summarize_service(mons, running_count)

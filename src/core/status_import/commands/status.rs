@@ -6,7 +6,7 @@ use super::super::wrapping::{self, read_names, remove_whitespace, strip_label};
 use super::{LineCursor, ParseResult, ParsedOutput, integer_field, parse_monmap, read_min_release, text_field};
 use crate::scenario::syntax::{DocError, Node, Number};
 use crate::status_import::listing::hint;
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// Parses `mon: 3 daemons, quorum a,b (age 2h) [leader: a], out of quorum: c`, which may be wrapped.
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
@@ -18,7 +18,7 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     // Without a count, the line may be a sentence.
     let daemon_count: Option<usize> = text.split(' ').next()?.parse().ok();
     let is_in_status = lines.lines_above(1).any(|line| line.ends_with("services:"));
-    let cut_off_error = || DocError::new(lines.position(), Phrase::PrintedCutOff);
+    let cut_off_error = || DocError::new(lines.position(), phrase::PrintedCutOff);
     let Some((mut summary, rest)) = parse_members(&text, daemon_count) else {
         return daemon_count.map(|_| Err(cut_off_error()));
     };

@@ -3,7 +3,7 @@
 use super::{CrushLocation, Listing, Member, hint, strategy_from_number};
 use crate::mon::{Edition, Rank, RankSet};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// What a JSON document contains: a scenario, Ceph output that lists monitors, or neither.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,7 +62,7 @@ fn read_monmap(doc: &Node<'_>, monmap: &Node<'_>, command: &'static str) -> Resu
 fn read_settings(monmap: &Node<'_>, listing: &mut Listing) -> Result<(), DocError> {
     if let Some(node) = monmap.get("election_strategy") {
         listing.edition = Edition::Modern;
-        let strategy_number = node.read_integer(Phrase::PrintedStrategy, 0, u64::from(u32::MAX))?;
+        let strategy_number = node.read_integer(phrase::PrintedStrategy, 0, u64::from(u32::MAX))?;
         listing.strategy = strategy_from_number(strategy_number).map_err(|message| node.error(message))?;
     }
 
@@ -135,17 +135,17 @@ fn reached_ranks(doc: &Node<'_>, listing: &mut Listing) -> RankSet {
 
 fn read_members(mons: &Node<'_>, listing: &mut Listing) -> Result<Vec<Member>, DocError> {
     let Data::List(list) = &mons.value.data else {
-        return Err(mons.mismatch_error(Phrase::PrintedMons));
+        return Err(mons.mismatch_error(phrase::PrintedMons));
     };
 
     let mut members: Vec<Option<Member>> = vec![None; list.len()];
     for (index, mon) in mons.items()?.enumerate() {
         let rank = match mon.get("rank") {
-            Some(rank) => rank.read_integer(Phrase::DocRank, 0, list.len() as u64 - 1)? as usize,
+            Some(rank) => rank.read_integer(phrase::DocRank, 0, list.len() as u64 - 1)? as usize,
             None => index,
         };
         if members[rank].is_some() {
-            return Err(mon.error(Phrase::DocTwoRanked.with("rank", rank as u64)));
+            return Err(mon.error(phrase::DocTwoRanked.with("rank", rank as u64)));
         }
         members[rank] = Some(read_member(&mon, listing)?);
     }
@@ -170,7 +170,7 @@ fn read_address(mon: &Node<'_>) -> Result<String, DocError> {
     }
     match mon.get("addr").or_else(|| mon.get("public_addr")) {
         Some(addr) => Ok(addr.text()?.to_owned()),
-        None => Err(mon.error(Phrase::DocMissing.with("name", "addr"))),
+        None => Err(mon.error(phrase::DocMissing.with("name", "addr"))),
     }
 }
 
@@ -194,7 +194,7 @@ fn read_ranks(quorum: &Node<'_>, mon_count: usize) -> Result<RankSet, DocError> 
     let max_rank = (mon_count as u64).saturating_sub(1);
     let mut ranks = RankSet::EMPTY;
     for item in quorum.items()? {
-        let rank = item.read_integer(Phrase::DocRank, 0, max_rank)?;
+        let rank = item.read_integer(phrase::DocRank, 0, max_rank)?;
         ranks.insert(Rank(rank as u8));
     }
     Ok(ranks)

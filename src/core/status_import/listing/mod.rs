@@ -15,7 +15,7 @@ pub(crate) use text::parse_dump;
 use crate::mon::{Edition, Rank, RankSet, Release, Strategy};
 use crate::scenario::format::read::check_name;
 use crate::scenario::{addr_key, limits};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// The monitors and settings from one command's output. Fields that the output omits are `None` or empty.
 #[derive(Clone, Default)]
@@ -67,25 +67,25 @@ impl Listing {
     pub(super) fn validate(&self) -> Result<(), LocalizedText> {
         let mon_count = self.mons.len() as u64;
         if !(1..=limits::MONS_MAX).contains(&mon_count) {
-            return Err(Phrase::PrintedCount.with("count", mon_count).with("most", limits::MONS_MAX));
+            return Err(phrase::PrintedCount.with("count", mon_count).with("most", limits::MONS_MAX));
         }
         if let Some(epoch) = self.monmap_epoch.max(self.election_epoch)
             && epoch > limits::EPOCH_MAX
         {
-            return Err(Phrase::PrintedEpoch.with("epoch", epoch));
+            return Err(phrase::PrintedEpoch.with("epoch", epoch));
         }
 
         for (index, mon) in self.mons.iter().enumerate() {
             check_name(&mon.name)?;
             if self.mons[..index].iter().any(|other| other.name == mon.name) {
-                return Err(Phrase::DocTwoNamed.with("name", mon.name.as_str()));
+                return Err(phrase::DocTwoNamed.with("name", mon.name.as_str()));
             }
         }
         Ok(())
     }
 
     pub(crate) fn warn_unparsed(&mut self, name: &str) {
-        self.remarks.push(Phrase::PrintedUnread.with("name", name));
+        self.remarks.push(phrase::PrintedUnread.with("name", name));
     }
 
     /// Returns `parsed`, and adds a remark about the field `name` if it is `None`.
@@ -131,7 +131,7 @@ impl Member {
 
 fn strategy_from_number(number: u64) -> Result<Strategy, LocalizedText> {
     let matching_strategy = Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == number);
-    matching_strategy.ok_or_else(|| Phrase::PrintedNoStrategy.with("number", number))
+    matching_strategy.ok_or_else(|| phrase::PrintedNoStrategy.with("number", number))
 }
 
 /// Whether `addr` is a valid IP address with a port.

@@ -7,7 +7,7 @@ use super::hint::with_advice;
 use super::{Listing, Member};
 use crate::mon::{Edition, Rank};
 use crate::scenario::{addr_key, limits};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// Maximum length of the text before the opening brace: enough for `monmap e1000000000: 31 mons at`.
 const MAX_HEADER_CHARS: usize = 32;
@@ -137,7 +137,7 @@ pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<List
     let header = parse_header(before_brace.strip_suffix("monsat")?);
 
     let joined = JoinedText::new([&line[brace_offset + 1..]].into_iter().chain(lines[index + 1..].iter().copied()));
-    let Some((entries, fields)) = joined.text.split_once('}') else { return Some(Err(Phrase::PrintedCutOff.into())) };
+    let Some((entries, fields)) = joined.text.split_once('}') else { return Some(Err(phrase::PrintedCutOff.into())) };
 
     let mut listing = Listing { command: "ceph mon stat", is_summary: true, ..Listing::default() };
     if let Some(header) = &header {
@@ -146,13 +146,13 @@ pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<List
     }
     for entry in split_outside_brackets(entries) {
         let Some((name, addr)) = entry.split_once('=') else {
-            let found = Phrase::DocWord.with("word", entry);
-            return Some(Err(Phrase::DocExpected.with("expected", Phrase::PrintedMember).with("found", found)));
+            let found = phrase::DocWord.with("word", entry);
+            return Some(Err(phrase::DocExpected.with("expected", phrase::PrintedMember).with("found", found)));
         };
         listing.mons.push(Member::new(name, addr));
     }
     if header.is_some_and(|header| header.mon_count > listing.mons.len()) {
-        return Some(Err(Phrase::PrintedCutOff.into()));
+        return Some(Err(phrase::PrintedCutOff.into()));
     }
 
     // The ranks of a larger monmap may not fit a `RankSet`. `Listing::validate` rejects it later.
@@ -207,7 +207,7 @@ fn parse_trailing_fields(listing: &mut Listing, joined: &JoinedText, fields: &st
     // Either sign suggests a strategy other than `classic`, but the output does not show which.
     let is_lowest_rank_passed_over = leader.zip(quorum.first()).is_some_and(|(leader, first)| leader != *first);
     if is_lowest_rank_passed_over || !listing.disallowed_leaders.is_empty() {
-        listing.import_error = Some(with_advice(Phrase::PrintedNotClassic.into()));
+        listing.import_error = Some(with_advice(phrase::PrintedNotClassic.into()));
     }
 
     // Only modern releases print this field.
@@ -216,7 +216,7 @@ fn parse_trailing_fields(listing: &mut Listing, joined: &JoinedText, fields: &st
     }
     listing.guess_edition();
     if listing.edition == Edition::Modern {
-        listing.remarks.push(Phrase::PrintedGuessed.with("command", listing.command));
+        listing.remarks.push(phrase::PrintedGuessed.with("command", listing.command));
     }
 }
 

@@ -3,7 +3,7 @@
 use super::{Listing, is_valid_addr};
 use crate::scenario::addr_key;
 use crate::sim::default_addr;
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// The addresses that a new cluster's monmap shows for monitors that have not joined yet.
 const UNASSIGNED_ADDRS: [&str; 2] = ["0.0.0.0:0", "[::]:0"];
@@ -22,7 +22,7 @@ impl Listing {
             return;
         }
 
-        self.remarks.insert(0, Phrase::PrintedNoAddresses.with("command", command));
+        self.remarks.insert(0, phrase::PrintedNoAddresses.with("command", command));
         for index in indices {
             self.assign_default_addr(index, 0);
         }
@@ -39,7 +39,7 @@ impl Listing {
         }
 
         let is_new_cluster = indices == self.indices_where_addr(is_unassigned);
-        let remark = if is_new_cluster { Phrase::GivenUnplaced } else { Phrase::GivenHidden };
+        let remark = if is_new_cluster { phrase::GivenUnplaced } else { phrase::GivenHidden };
         self.remarks.push(remark.into());
         for index in indices {
             self.assign_default_addr(index, index);

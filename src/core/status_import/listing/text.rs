@@ -2,7 +2,7 @@
 
 use super::{CrushLocation, Listing, Member, strategy_from_number};
 use crate::mon::Edition;
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// The result of parsing a dump, or `None` if the text lists no monitors.
 type DumpResult = Option<Result<Listing, LocalizedText>>;
@@ -16,7 +16,7 @@ pub(crate) fn parse_dump(text: &str) -> DumpResult {
         let value_after = |key: &str| line.strip_prefix(key)?.trim_start_matches(':').trim().split(' ').next();
         if let Some((rank, member)) = parse_member_line(line, &mut listing) {
             if rank != listing.mons.len() {
-                let message = Phrase::PrintedRankOrder.with("expected", listing.mons.len() as u64);
+                let message = phrase::PrintedRankOrder.with("expected", listing.mons.len() as u64);
                 return Some(Err(message.with("found", rank as u64)));
             }
             listing.mons.push(member);

@@ -8,15 +8,16 @@ use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::status_import::Outputs;
 use monscope_core::status_import::cluster::{ClusterView, Ranking, choose_monmap, rank_members};
 use monscope_core::status_import::observation::{Monmap, Source, parse_rank_placeholder};
-use monscope_core::text::{Arg, Phrase};
+use monscope_core::text::Arg;
 
 use super::{Collector, own_file_warning, unusable_input_error};
-use crate::evidence::file_names::{self, KnownNames};
+use crate::evidence::file_names::KnownNames;
 use crate::evidence::leader::logged_leader;
 use crate::evidence::logs::{LogReader, ReadProblem, Run};
 use crate::evidence::observation::{Evidence, Fact, Message, Observation, StatusClaims};
 use crate::evidence::reader::Reading;
-use crate::evidence::{clusters, timeline};
+use crate::evidence::{clusters, file_names, timeline};
+use crate::phrase;
 use crate::shell::Method;
 
 impl Collector {
@@ -109,7 +110,7 @@ impl Collector {
             let uses_guess =
                 |observation: &Observation| observation.source.file == *file && observation.is_about(guess);
             if name.is_none() && observations.iter().any(uses_guess) {
-                self.problems.push((*file, DocError::new(Position::NOWHERE, Phrase::InputUnknownName)));
+                self.problems.push((*file, DocError::new(Position::NOWHERE, phrase::InputUnknownName)));
             }
 
             file_names::reassign_monitor(observations, *file, guess, name);
@@ -311,16 +312,16 @@ fn explain_missing_cluster(first_parse_error: Option<DocError>, problems: &[(Str
     match (first_parse_error, problems.first()) {
         (Some(error), _) => error,
         (None, Some((_, problem))) => problem.clone(),
-        (None, None) => unusable_input_error(Phrase::GivenNothing),
+        (None, None) => unusable_input_error(phrase::GivenNothing),
     }
 }
 
 /// Returns an empty result with an error that names two files from different clusters. Their logs are already merged,
 /// so none of the input can be used.
 fn reject_mixed_clusters(files: Vec<String>, [first_file, second_file]: [usize; 2]) -> Reading {
-    let error = DocError::new(Position::NOWHERE, Phrase::InputTwoClusters.with("other", &files[first_file]));
+    let error = DocError::new(Position::NOWHERE, phrase::InputTwoClusters.with("other", &files[first_file]));
     let mut log_run = LogReader::default().finish();
-    log_run.remarks.push(Phrase::LogsUnsupported.with("file", &files[second_file]).with("why", error.message.clone()));
+    log_run.remarks.push(phrase::LogsUnsupported.with("file", &files[second_file]).with("why", error.message.clone()));
     Reading {
         problems: vec![(files[second_file].clone(), error.clone())],
         cluster: Err(error),

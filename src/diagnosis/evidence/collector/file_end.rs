@@ -11,14 +11,15 @@ use monscope_core::status_import::cluster::ClusterView;
 use monscope_core::status_import::listing::hint::with_advice;
 use monscope_core::status_import::observation::Source;
 use monscope_core::status_import::wrapping::complete_name;
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 
 use super::{Collector, OpenFile, own_file_warning, unusable_input_error};
-use crate::evidence::file_names::{self, FileNameHints};
+use crate::evidence::file_names::FileNameHints;
 use crate::evidence::observation::{Fact, Message, Observation};
-use crate::evidence::{detail, install, scenario_evidence};
+use crate::evidence::{detail, file_names, install, scenario_evidence};
 use crate::files::Problem;
 use crate::files::encoding::error_in_exported_scenario;
+use crate::phrase;
 
 /// What has been found in the file that is ending.
 struct FileResult {
@@ -66,7 +67,7 @@ impl Collector {
 
         // Report an empty file as an error unless it is a log, because log rotation leaves empty logs.
         if file.text_line_count == 0 && !is_log {
-            result.error = Some(unusable_input_error(Phrase::GivenEmpty));
+            result.error = Some(unusable_input_error(phrase::GivenEmpty));
         }
         self.record_result(result, problem_message(problem, &file));
     }
@@ -91,7 +92,7 @@ impl Collector {
             }
         };
         if file.status_text.is_too_long {
-            result.error = Some(unusable_input_error(Phrase::GivenLong));
+            result.error = Some(unusable_input_error(phrase::GivenLong));
             return;
         }
         if file.text_line_count == 0 || file.is_other_daemon_log {
@@ -130,12 +131,12 @@ impl Collector {
 
         if file.status_text.has_dropped_lines && outputs.is_empty() {
             // Report the input as too long: lines were dropped, so the remaining text is not a complete document.
-            result.error = Some(unusable_input_error(Phrase::InputLongText));
+            result.error = Some(unusable_input_error(phrase::InputLongText));
         } else {
             match found_scenario {
                 Ok(FoundScenario::Derived(_)) => {}
                 Ok(FoundScenario::Written(_)) if is_lone_sentence(text) => {
-                    result.error = Some(unusable_input_error(Phrase::InputUnknownLine.with("count", 1_u64)));
+                    result.error = Some(unusable_input_error(phrase::InputUnknownLine.with("count", 1_u64)));
                 }
                 Ok(FoundScenario::Written(_)) if file.encoding_error.is_some() => {
                     result.error.clone_from(&file.encoding_error);
@@ -150,7 +151,7 @@ impl Collector {
                     }
                     observations = self.add_scenario(scenario, is_exported_page, result.index);
                     // This error is reported only if the scenario yields no observations.
-                    result.error = Some(unusable_input_error(Phrase::InputScenario));
+                    result.error = Some(unusable_input_error(phrase::InputScenario));
                     // Discard anything parsed as a log message, because a scenario's notes may merely quote Ceph's
                     // messages.
                     result.observations.clear();
@@ -280,14 +281,14 @@ fn complete_wrapped_names(messages: &mut [Observation], statuses: &[Observation]
 /// Chooses the error to show for a text that yields no scenario.
 fn explain_parse_error(parse_error: DocError, text: &str, file: &OpenFile, outputs: &Outputs) -> DocError {
     // Do not describe a log by its keywords, because it can quote anything.
-    let is_unrecognized = (file.is_log() && outputs.is_empty()) || parse_error.message.contains(Phrase::GivenNothing);
+    let is_unrecognized = (file.is_log() && outputs.is_empty()) || parse_error.message.contains(phrase::GivenNothing);
     if is_unrecognized {
-        let phrase = if file.text_line_count == 1 { Phrase::InputUnknownLine } else { Phrase::InputUnknownLines };
+        let phrase = if file.text_line_count == 1 { phrase::InputUnknownLine } else { phrase::InputUnknownLines };
         return unusable_input_error(phrase.with("count", file.text_line_count));
     }
     // Do not report unrelated JSON as an invalid scenario.
     if outputs.is_empty() && document::only_resembles_scenario(text) {
-        return DocError::new(Position::NOWHERE, with_advice(Phrase::PrintedNeither.into()));
+        return DocError::new(Position::NOWHERE, with_advice(phrase::PrintedNeither.into()));
     }
     parse_error
 }
@@ -296,8 +297,8 @@ fn explain_parse_error(parse_error: DocError, text: &str, file: &OpenFile, outpu
 fn problem_message(problem: Option<Problem>, file: &OpenFile) -> Option<LocalizedText> {
     match problem {
         Some(Problem::Unsupported(message)) => Some(message),
-        Some(Problem::Truncated) => Some(Phrase::InputTruncated.into()),
-        Some(Problem::Damaged) => Some(Phrase::InputDamaged.into()),
-        None => file.report_filter.first_line_number.map(|line| Phrase::InputOwnReport.with("line", line)),
+        Some(Problem::Truncated) => Some(phrase::InputTruncated.into()),
+        Some(Problem::Damaged) => Some(phrase::InputDamaged.into()),
+        None => file.report_filter.first_line_number.map(|line| phrase::InputOwnReport.with("line", line)),
     }
 }

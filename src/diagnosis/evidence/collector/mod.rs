@@ -25,6 +25,7 @@ use super::watch::Watch;
 use super::{file_names, install};
 use crate::files::encoding::encoding_error;
 use crate::files::{Problem, Sink};
+use crate::phrase;
 
 /// The number of lines at the start of each file that get two extra steps: detecting how Ceph was installed, and
 /// restoring `@` characters that a mailing list archive replaced.
@@ -211,7 +212,7 @@ impl Collector {
 }
 
 fn own_file_warning() -> DocError {
-    DocError::new(Position::NOWHERE, Phrase::InputOwnFile)
+    DocError::new(Position::NOWHERE, phrase::InputOwnFile)
 }
 
 fn unusable_input_error(reason: impl Into<LocalizedText>) -> DocError {

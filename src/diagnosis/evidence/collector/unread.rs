@@ -8,15 +8,16 @@ use super::{Collector, OpenFile};
 use crate::evidence::file_names;
 use crate::evidence::observation::DamagedStatus;
 use crate::files::Problem;
+use crate::phrase;
 
 /// The problems of a file that was read, or that cannot be evidence.
 const HARMLESS_PROBLEMS: [Phrase; 6] = [
-    Phrase::GivenEmpty,
-    Phrase::GivenPicture,
-    Phrase::InputOwnFile,
-    Phrase::InputOwnReport,
-    Phrase::InputScenario,
-    Phrase::InputUnknownName,
+    phrase::GivenEmpty,
+    phrase::GivenPicture,
+    phrase::InputOwnFile,
+    phrase::InputOwnReport,
+    phrase::InputScenario,
+    phrase::InputUnknownName,
 ];
 
 impl Collector {
@@ -28,7 +29,7 @@ impl Collector {
         self.unread_names.push(name.to_owned());
         if let Some(copy) = &mut self.masked_copy {
             copy.begin_file(name);
-            copy.set_problem(Some(&Problem::Unsupported(Phrase::InputUnread.into())));
+            copy.set_problem(Some(&Problem::Unsupported(phrase::InputUnread.into())));
         }
     }
 

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use monscope_core::input::instant::{HOUR, format_zone};
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 
 use super::model::{File, ReadProblem};
 use super::run::Run;
+use crate::phrase;
 
 /// The information that `build_remarks` needs in addition to the `Run`.
 pub(super) struct RemarkContext {
@@ -37,15 +38,15 @@ pub(super) fn build_remarks(log_run: &Run, context: RemarkContext) -> Vec<Locali
     let local_segments = log_run.time_corrections.timebase.segments.iter().filter(|segment| segment.lacks_zone);
     let assumed_zones: BTreeSet<i64> = local_segments.map(|segment| segment.assumed_zone).collect();
     let lacks_zone = !assumed_zones.is_empty();
-    remarks.extend(assumed_zones.into_iter().map(|zone| Phrase::LogsNoZone.with("zone", format_zone(zone))));
+    remarks.extend(assumed_zones.into_iter().map(|zone| phrase::LogsNoZone.with("zone", format_zone(zone))));
     if let Some(end) = log_files().filter(|file| file.lacks_year).filter_map(|file| file.to).max() {
-        remarks.push(Phrase::LogsNoYear.with("year", end.year().to_string()));
+        remarks.push(phrase::LogsNoYear.with("year", end.year().to_string()));
     }
     if log_run.time_corrections.has_coarse_timestamps {
-        remarks.push(Phrase::LogsWholeSeconds.into());
+        remarks.push(phrase::LogsWholeSeconds.into());
     }
     if let Some(at) = log_run.time_corrections.timebase.dst_end() {
-        remarks.push(Phrase::LogsSummerTime.with("at", at.in_zone(log_run.zone)));
+        remarks.push(phrase::LogsSummerTime.with("at", at.in_zone(log_run.zone)));
     }
     remarks.extend(context.zone_offsets.iter().map(|(name, offset_us)| zone_remark(name, *offset_us)));
 
@@ -54,13 +55,13 @@ pub(super) fn build_remarks(log_run: &Run, context: RemarkContext) -> Vec<Locali
     // Warn about unknown clock offsets only if some timestamps lack a zone. Otherwise, any large offset is clock skew,
     // which Ceph itself reports.
     if !unaligned_mons.is_empty() && lacks_zone {
-        remarks.push(Phrase::LogsNoClock.with("mons", log_run.names(&unaligned_mons)));
+        remarks.push(phrase::LogsNoClock.with("mons", log_run.names(&unaligned_mons)));
     }
 
     if context.hit_event_limit
         && let (Some(from), Some(to)) = (log_run.from, log_run.to)
     {
-        remarks.push(Phrase::LogsFull.with("from", from.in_zone(log_run.zone)).with("to", to.in_zone(log_run.zone)));
+        remarks.push(phrase::LogsFull.with("from", from.in_zone(log_run.zone)).with("to", to.in_zone(log_run.zone)));
     }
     remarks
 }
@@ -68,22 +69,22 @@ pub(super) fn build_remarks(log_run: &Run, context: RemarkContext) -> Vec<Locali
 /// Explains why a file could not be fully read, if that is worth reporting.
 fn file_remark(log_run: &Run, file: &File, unsupported_message: Option<&LocalizedText>) -> Option<LocalizedText> {
     if let Some(message) = unsupported_message {
-        return Some(Phrase::LogsUnsupported.with("why", message.clone()));
+        return Some(phrase::LogsUnsupported.with("why", message.clone()));
     }
 
     let phrase = match file.problem? {
-        ReadProblem::NoTimestamps if file.lines > 0 => Phrase::LogsNoLog,
+        ReadProblem::NoTimestamps if file.lines > 0 => phrase::LogsNoLog,
         // Log rotation leaves empty files, so report them only if no file has entries.
-        ReadProblem::NoTimestamps if log_run.from.is_none() => Phrase::LogsEmpty,
+        ReadProblem::NoTimestamps if log_run.from.is_none() => phrase::LogsEmpty,
         ReadProblem::NoTimestamps => return None,
-        ReadProblem::Truncated => Phrase::LogsCut,
-        ReadProblem::Damaged => Phrase::LogsDamaged,
+        ReadProblem::Truncated => phrase::LogsCut,
+        ReadProblem::Damaged => phrase::LogsDamaged,
     };
     Some(phrase.into())
 }
 
 fn zone_remark(name: &str, offset_us: i64) -> LocalizedText {
-    let phrase = if offset_us > 0 { Phrase::LogsZoneAhead } else { Phrase::LogsZoneBehind };
+    let phrase = if offset_us > 0 { phrase::LogsZoneAhead } else { phrase::LogsZoneBehind };
     let hours = offset_us.abs() / HOUR;
     let fraction = if offset_us % HOUR == 0 { "" } else { ".5" };
     phrase.with("mons", format!("mon.{name}")).with("span", format!("{hours}{fraction} h"))

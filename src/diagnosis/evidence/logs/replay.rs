@@ -6,11 +6,12 @@ use monscope_core::mon::rank::MONITORS_MAX;
 use monscope_core::mon::{Edition, MonId, Release, Span, Strategy, Time};
 use monscope_core::scenario::{By, Every, Scenario, Scripted, Then, limits};
 use monscope_core::sim::{Action, HealLink, How, MonSpec, Session, default_addr};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::analysis::incidents::Incident;
 use super::model::{Election, Kind, TimeBounds};
 use super::run::Run;
+use crate::phrase;
 
 /// The simulated time of the first incident. The monitors have elected a leader by then.
 const FIRST_INCIDENT_US: i64 = 12_000_000;
@@ -62,7 +63,7 @@ fn scenario_without_actions(run: &Run, mons: &[usize]) -> Scenario {
     }
     scenario.rank_order = scenario.default_rank_order();
     scenario.network.session = Session::Messenger;
-    scenario.title = Phrase::LogsLikeThis.with("mons", mons.len() as u64).text(Lang::En);
+    scenario.title = phrase::LogsLikeThis.with("mons", mons.len() as u64).text(Lang::En);
     scenario
 }
 

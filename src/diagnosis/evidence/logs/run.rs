@@ -6,13 +6,13 @@ use monscope_core::mon::Release;
 use monscope_core::status_import::cluster::Ranking;
 use monscope_core::text::{LocalizedText, Phrase};
 
-use super::analysis::clocks::{self, Clock};
+use super::analysis::clocks::Clock;
 use super::analysis::episodes::Episode;
-use super::analysis::incidents::{self, Incident};
-use super::analysis::merge::{self, MergedLog, Mon};
+use super::analysis::incidents::Incident;
+use super::analysis::merge::{MergedLog, Mon};
 use super::analysis::times::TimeCorrections;
-use super::analysis::votes::{self, Vote};
-use super::analysis::{changes, elections, outages, skew, stalls, states, victories};
+use super::analysis::votes::Vote;
+use super::analysis::{changes, clocks, elections, incidents, merge, outages, skew, stalls, states, victories, votes};
 use super::model::{Certainty, Election, File, Kind, Outage, State, StatePeriod, TimeBounds};
 use super::parse::event::{Event, EventKind, MonitorRef};
 use super::parse::event_store::EventStore;
@@ -22,6 +22,7 @@ use super::parse::timebase::enclosing_range;
 use super::reader::Window;
 use super::remarks::{RemarkContext, build_remarks};
 use crate::evidence::timeline::ChangeRecord;
+use crate::phrase;
 
 /// The timeline that was reconstructed from a set of logs.
 #[derive(Debug, Default)]
@@ -201,7 +202,7 @@ impl Run {
             [mon] => Phrase::verbatim("{name}").with("name", label_of(mon)),
             [all_but_last @ .., last] => {
                 let all_but_last: Vec<String> = all_but_last.iter().map(label_of).collect();
-                Phrase::LogsAnd.with("names", all_but_last.join(", ")).with("last", label_of(last))
+                phrase::LogsAnd.with("names", all_but_last.join(", ")).with("last", label_of(last))
             }
         }
     }

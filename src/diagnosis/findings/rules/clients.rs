@@ -1,7 +1,5 @@
 //! Rules for errors from clients such as the `ceph` command. These errors are never evidence about a daemon.
 
-use monscope_core::text::Phrase;
-
 use super::Confidence::Observed;
 use super::steps::{Step, step};
 use super::{Context, Detection, Detector, Rule, Severity};
@@ -9,37 +7,38 @@ use crate::evidence::detail::CrashKind;
 use crate::evidence::observation::{Fact, Message, Observation};
 use crate::findings::Cause;
 use crate::findings::quorum::has_client_recovered;
+use crate::phrase;
 use crate::shell::Command::{ClusterStatus, MonStatus};
 
-const QUERY_EACH_MONITOR: Step = step(Phrase::StepAskEach, &[MonStatus]).unless_output_known();
-const CHECK_CLIENT_MON_HOST: Step = step(Phrase::StepClientMonHost, &[]);
-const RETRY_CLIENT_COMMAND: Step = step(Phrase::StepClientFiles, &[ClusterStatus]);
+const QUERY_EACH_MONITOR: Step = step(phrase::StepAskEach, &[MonStatus]).unless_output_known();
+const CHECK_CLIENT_MON_HOST: Step = step(phrase::StepClientMonHost, &[]);
+const RETRY_CLIENT_COMMAND: Step = step(phrase::StepClientFiles, &[ClusterStatus]);
 
 pub(super) const RULES: &[Rule] = &[
     Rule::warning(
         Cause::ClientSetup,
-        Phrase::ClientNoKeyring,
+        phrase::ClientNoKeyring,
         Detector::Cluster(detect_setup_errors),
         &[RETRY_CLIENT_COMMAND],
     )
-    .with_likely_cause(Phrase::ClientSetupLikely),
+    .with_likely_cause(phrase::ClientSetupLikely),
     Rule::warning(
         Cause::ClientTimeout,
-        Phrase::ClientTimeout,
+        phrase::ClientTimeout,
         Detector::Cluster(detect_timeout),
         &[QUERY_EACH_MONITOR],
     )
-    .with_likely_cause(Phrase::ClientTimeoutLikely),
+    .with_likely_cause(phrase::ClientTimeoutLikely),
     Rule::warning(
         Cause::ClientDenied,
-        Phrase::ClientDenied,
+        phrase::ClientDenied,
         Detector::Cluster(detect_access_denied),
         &[RETRY_CLIENT_COMMAND],
     )
-    .with_likely_cause(Phrase::ClientDeniedLikely),
+    .with_likely_cause(phrase::ClientDeniedLikely),
     Rule::warning(
         Cause::ClientError,
-        Phrase::ClientError,
+        phrase::ClientError,
         Detector::Cluster(detect_other_errors),
         &[RETRY_CLIENT_COMMAND, QUERY_EACH_MONITOR],
     ),
@@ -66,7 +65,7 @@ fn detect_unresolved_errors<'a>(
 fn detect_setup_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut detections = Vec::new();
     if let Some(detection) = detect_unresolved_errors(context, |error| error.is_message(Message::ClientNoConfig)) {
-        detections.push(detection.with_title(Phrase::ClientNoConfig));
+        detections.push(detection.with_title(phrase::ClientNoConfig));
     }
     detections.extend(detect_unresolved_errors(context, |error| error.is_message(Message::ClientNoKeyring)));
     detections
@@ -101,7 +100,7 @@ fn detect_other_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
     // A client builds its monmap with the same code as a monitor, so it can fail the same duplicate-address assertion.
     if detection.evidence.iter().any(|line| line.crash_kind() == Some(CrashKind::DuplicateAddress)) {
-        return vec![detection.with_likely_cause(Phrase::CrashDuplicateAddress).with_steps(&[CHECK_CLIENT_MON_HOST])];
+        return vec![detection.with_likely_cause(phrase::CrashDuplicateAddress).with_steps(&[CHECK_CLIENT_MON_HOST])];
     }
     vec![detection]
 }

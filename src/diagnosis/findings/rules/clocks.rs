@@ -2,19 +2,20 @@
 
 use monscope_core::status_import::cluster::ClusterView;
 use monscope_core::status_import::observation::parse_rank_placeholder;
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 
-use super::Confidence::{self, Inferred, Observed, Possible};
+use super::Confidence::{Inferred, Observed, Possible};
 use super::FindingRole::HealthCheck;
 use super::Severity::Warning;
 use super::health::is_check_failing;
 use super::steps::{CHECK_CLOCK, CHECK_LOAD};
-use super::{Context, Detection, Detector, Rule};
+use super::{Confidence, Context, Detection, Detector, Rule};
 use crate::evidence::logs::Kind;
 use crate::evidence::observation::{Message, Observation};
 use crate::findings::Cause;
 use crate::findings::cluster::Cluster;
 use crate::findings::wording::{format_duration, name};
+use crate::phrase;
 
 /// The maximum relative difference between two skews that are attributed to the same cause.
 const SKEW_TOLERANCE_RATIO: f64 = 0.25;
@@ -28,26 +29,26 @@ const LESSON_FOLDER: &str = "14-clock-skew";
 pub(super) const CAUSES: &[Cause] = &[Cause::LeaderClockSkew, Cause::ClockSkew, Cause::ExpiredLeases];
 
 pub(super) const RULES: &[Rule] = &[
-    Rule::new(Cause::LeaderClockSkew, Phrase::LeaderSkew, Detector::Cluster(detect_leader_skew), &[CHECK_CLOCK])
+    Rule::new(Cause::LeaderClockSkew, phrase::LeaderSkew, Detector::Cluster(detect_leader_skew), &[CHECK_CLOCK])
         .explains(&[Kind::ClockSkew, Kind::LateLease])
-        .with_likely_cause(Phrase::LeaderSkewLikely)
+        .with_likely_cause(phrase::LeaderSkewLikely)
         .learn_more(STORY_ID, LESSON_FOLDER)
         .severity(Warning)
         .role(HealthCheck),
-    Rule::new(Cause::ClockSkew, Phrase::Skew, Detector::Cluster(detect_peon_skew), &[CHECK_CLOCK])
+    Rule::new(Cause::ClockSkew, phrase::Skew, Detector::Cluster(detect_peon_skew), &[CHECK_CLOCK])
         .explains(&[Kind::ClockSkew, Kind::LateLease])
-        .with_likely_cause(Phrase::SkewLikely)
+        .with_likely_cause(phrase::SkewLikely)
         .learn_more(STORY_ID, LESSON_FOLDER)
         .severity(Warning)
         .role(HealthCheck),
     Rule::new(
         Cause::ExpiredLeases,
-        Phrase::ExpiredLeases,
+        phrase::ExpiredLeases,
         Detector::Cluster(detect_expired_leases),
         &[CHECK_CLOCK, CHECK_LOAD],
     )
     .explains(&[Kind::LateLease])
-    .with_likely_cause(Phrase::ExpiredLeasesLikely)
+    .with_likely_cause(phrase::ExpiredLeasesLikely)
     .learn_more(STORY_ID, LESSON_FOLDER)
     .severity(Warning)
     .role(super::FindingRole::Remark),
@@ -123,11 +124,11 @@ fn is_clock_ahead(cluster: &Cluster<'_>, monitor_name: &str) -> Option<bool> {
 }
 
 fn describe_offset(seconds: Option<f64>, is_ahead: Option<bool>) -> LocalizedText {
-    let Some(seconds) = seconds else { return Phrase::SkewUnknown.into() };
+    let Some(seconds) = seconds else { return phrase::SkewUnknown.into() };
     let phrase = match is_ahead {
-        Some(true) => Phrase::SkewAhead,
-        Some(false) => Phrase::SkewBehind,
-        None => Phrase::SkewBy,
+        Some(true) => phrase::SkewAhead,
+        Some(false) => phrase::SkewBehind,
+        None => phrase::SkewBy,
     };
     phrase.with("span", format_duration(seconds))
 }
@@ -151,7 +152,7 @@ fn detect_leader_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_ahead = leader.and_then(|leader| is_clock_ahead(cluster, leader));
     let detection = Detection::new(Vec::from_iter(leader), confidence, evidence)
         .with("offset", describe_offset(max_skew_secs, is_ahead));
-    vec![if leader.is_some() { detection } else { detection.with_title(Phrase::LeaderSkewUnnamed) }]
+    vec![if leader.is_some() { detection } else { detection.with_title(phrase::LeaderSkewUnnamed) }]
 }
 
 /// If the skewed monitors may be all of the peons, returns the leader's name, if known, and how sure it is that the
@@ -200,8 +201,8 @@ fn describe_skew<'a>(cluster: &Cluster<'a>, monitor: SkewedMonitor<'a>) -> Detec
 
 fn describe_future_timestamp(warning: &Observation) -> Detection<'_> {
     Detection::new(vec![sender(warning)], Observed, vec![warning])
-        .with_title(Phrase::SkewBetween)
-        .with_likely_cause(Phrase::SkewBetweenLikely)
+        .with_title(phrase::SkewBetween)
+        .with_likely_cause(phrase::SkewBetweenLikely)
         .with("peer", name(receiver(warning)))
         .with("span", format_duration(parse_skew_secs(warning).unwrap_or_default()))
 }

@@ -16,6 +16,7 @@ use crate::evidence::logs::Kind;
 use crate::evidence::observation::{Message, Observation};
 use crate::findings::Cause;
 use crate::findings::monitor::{Monitor, latest};
+use crate::phrase;
 use crate::shell::Command::CpuInfo;
 
 /// The minimum number of crashes or unrequested starts that make a crash loop.
@@ -25,12 +26,12 @@ const MAX_CRASH_INTERVAL_US: i64 = 10 * 60 * 1_000_000;
 /// The maximum distance, in lines, between the assertion, signal and backtraces of one crash.
 const MAX_CRASH_REPORT_LINES: u64 = 150;
 
-pub(super) const CHECK_LIMITS: Step = step(Phrase::StepLimits, &[]);
+pub(super) const CHECK_LIMITS: Step = step(phrase::StepLimits, &[]);
 
 pub(super) const CURRENT_FAULT_RULES: &[Rule] = &[
     Rule::new(
         Cause::OutOfMemory,
-        Phrase::OutOfMemory,
+        phrase::OutOfMemory,
         Detector::Messages(&[Message::OutOfMemory]),
         &[CHECK_MEMORY, START_MONITOR],
     )
@@ -38,56 +39,56 @@ pub(super) const CURRENT_FAULT_RULES: &[Rule] = &[
     .independent(),
     Rule::new(
         Cause::CrashLoop,
-        Phrase::CrashLoop,
+        phrase::CrashLoop,
         Detector::Monitor(detect_crash_loop),
         &[READ_JOURNAL, READ_LOG, START_MONITOR],
     )
     .explains(&[Kind::CrashLoop, Kind::Crash])
-    .plural_title(Phrase::CrashLoopPlural),
+    .plural_title(phrase::CrashLoopPlural),
     Rule::new(
         Cause::Crashed,
-        Phrase::Crashed,
+        phrase::Crashed,
         Detector::Monitor(detect_crash),
         &[READ_JOURNAL, READ_LOG, START_MONITOR],
     )
     .explains(&[Kind::Crash])
-    .plural_title(Phrase::Crashed),
+    .plural_title(phrase::Crashed),
 ];
 
 pub(super) const PAST_FAULT_RULES: &[Rule] = &[
     Rule::warning(
         Cause::EarlierOutOfMemory,
-        Phrase::OutOfMemory,
+        phrase::OutOfMemory,
         Detector::Monitor(detect_earlier_oom),
         &[CHECK_MEMORY],
     )
     .explains(&[Kind::OutOfMemory]),
     Rule::warning(
         Cause::EarlierCrash,
-        Phrase::Crashed,
+        phrase::Crashed,
         Detector::Monitor(detect_earlier_crash),
         &[READ_LOG, SEARCH_TRACKER],
     )
     .explains(&[Kind::Crash, Kind::CrashLoop]),
-    Rule::warning(Cause::SystemError, Phrase::SystemError, Detector::Cluster(detect_system_errors), &[SEARCH_TRACKER])
-        .plural_title(Phrase::SystemError),
+    Rule::warning(Cause::SystemError, phrase::SystemError, Detector::Cluster(detect_system_errors), &[SEARCH_TRACKER])
+        .plural_title(phrase::SystemError),
 ];
 
 /// The likely cause of each kind of crash, and the next steps.
 const CRASH_ADVICE: &[(CrashKind, Option<Phrase>, &[Step])] = &[
-    (CrashKind::Cpu, Some(Phrase::CrashCpu), &[step(Phrase::StepCpu, &[CpuInfo])]),
-    (CrashKind::Memory, Some(Phrase::CrashMemory), &[CHECK_MEMORY]),
-    (CrashKind::Limits, Some(Phrase::CrashLimits), &[CHECK_LIMITS]),
-    (CrashKind::Command, Some(Phrase::CrashCommand), &[step(Phrase::StepLastCommand, &[]), SEARCH_TRACKER]),
-    (CrashKind::DuplicateAddress, Some(Phrase::CrashDuplicateAddress), &[CHECK_MON_HOST]),
-    (CrashKind::Monmap, Some(Phrase::CrashMonmap), &[CHECK_MON_HOST]),
-    (CrashKind::Database, Some(Phrase::CrashDatabase), &[CHECK_STORE, CHECK_DISK_SPACE]),
+    (CrashKind::Cpu, Some(phrase::CrashCpu), &[step(phrase::StepCpu, &[CpuInfo])]),
+    (CrashKind::Memory, Some(phrase::CrashMemory), &[CHECK_MEMORY]),
+    (CrashKind::Limits, Some(phrase::CrashLimits), &[CHECK_LIMITS]),
+    (CrashKind::Command, Some(phrase::CrashCommand), &[step(phrase::StepLastCommand, &[]), SEARCH_TRACKER]),
+    (CrashKind::DuplicateAddress, Some(phrase::CrashDuplicateAddress), &[CHECK_MON_HOST]),
+    (CrashKind::Monmap, Some(phrase::CrashMonmap), &[CHECK_MON_HOST]),
+    (CrashKind::Database, Some(phrase::CrashDatabase), &[CHECK_STORE, CHECK_DISK_SPACE]),
     (
         CrashKind::StoreContents,
-        Some(Phrase::CrashStoreContents),
-        &[SEARCH_TRACKER, CHECK_STORE, step(Phrase::StepRebuildIfAlone, &[])],
+        Some(phrase::CrashStoreContents),
+        &[SEARCH_TRACKER, CHECK_STORE, step(phrase::StepRebuildIfAlone, &[])],
     ),
-    (CrashKind::Decoding, Some(Phrase::CrashDecoding), &[CHECK_VERSIONS, SEARCH_TRACKER]),
+    (CrashKind::Decoding, Some(phrase::CrashDecoding), &[CHECK_VERSIONS, SEARCH_TRACKER]),
     // Don't suggest starting a monitor that crashed during startup, because it would crash again.
     (CrashKind::Startup, None, &[SEARCH_TRACKER]),
 ];
@@ -143,16 +144,16 @@ impl<'a> CrashReport<'a> {
         let message = self.find(|crash| matches!(crash, Crash::ExceptionMessage(_)));
 
         let reason = match (primary_detail, message) {
-            (Crash::Assertion(_), _) => Phrase::CrashAssertion.into(),
-            (Crash::Abort(_), _) => Phrase::CrashAbort.into(),
-            (Crash::Exception(_), Some((_, message))) => Phrase::CrashExceptionWithMessage.with("message", message),
-            (Crash::Exception(_) | Crash::ExceptionMessage(_), _) => Phrase::CrashException.into(),
-            (Crash::Signal(_), _) => Phrase::CrashSignal.into(),
-            (Crash::Frame { .. }, _) => Phrase::CrashUnknown.into(),
+            (Crash::Assertion(_), _) => phrase::CrashAssertion.into(),
+            (Crash::Abort(_), _) => phrase::CrashAbort.into(),
+            (Crash::Exception(_), Some((_, message))) => phrase::CrashExceptionWithMessage.with("message", message),
+            (Crash::Exception(_) | Crash::ExceptionMessage(_), _) => phrase::CrashException.into(),
+            (Crash::Signal(_), _) => phrase::CrashSignal.into(),
+            (Crash::Frame { .. }, _) => phrase::CrashUnknown.into(),
         };
         let mut reason = reason.with("value", primary_detail.text());
         if let Some((_, function)) = frame {
-            reason = Phrase::CrashIn.with("reason", reason).with("function", function);
+            reason = phrase::CrashIn.with("reason", reason).with("function", function);
         }
 
         detection
@@ -212,7 +213,7 @@ fn crash_priority(crash: &Crash) -> (u8, u8) {
 
 fn detect_crash<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let detection = Detection::for_monitor(monitor, Observed, monitor.current_messages(&[Message::Crashed]))?;
-    Some(CrashReport::from_monitor(monitor).explain(detection, Phrase::CrashedBecause))
+    Some(CrashReport::from_monitor(monitor).explain(detection, phrase::CrashedBecause))
 }
 
 fn is_crash_loop(observation: &Observation, count: u32) -> bool {
@@ -255,7 +256,7 @@ fn detect_crash_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Op
     }
 
     if monitor.messages(&[Message::Crashed]).iter().any(is_recent) {
-        return Some(CrashReport::from_monitor(monitor).explain(detection, Phrase::CrashLoopBecause));
+        return Some(CrashReport::from_monitor(monitor).explain(detection, phrase::CrashLoopBecause));
     }
     Some(detection)
 }
@@ -285,11 +286,11 @@ fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     if let Some(mut detection) = Detection::for_monitor(monitor, Observed, evidence) {
         // The health check is logged for two weeks after the crash.
         detection.fault_lines.retain(|line| !line.is_message(Message::RecentCrash));
-        return Some(report.describe(detection, Phrase::CrashedBecause));
+        return Some(report.describe(detection, phrase::CrashedBecause));
     }
 
     let detection = Detection::for_monitor(monitor, Inferred, crash_loop_evidence(monitor))?;
-    Some(detection.with_title(Phrase::RestartedRepeatedly))
+    Some(detection.with_title(phrase::RestartedRepeatedly))
 }
 
 /// Formats a system error as its errno text, followed by the operation and the path.
@@ -320,8 +321,8 @@ fn detect_system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 }
 
 fn steps_for_error(error: &SystemError) -> &'static [Step] {
-    const PERMISSION_STEPS: &[Step] = &[step(Phrase::StepPathOwner, &[])];
-    const MISSING_PATH_STEPS: &[Step] = &[step(Phrase::StepPathExists, &[])];
+    const PERMISSION_STEPS: &[Step] = &[step(phrase::StepPathOwner, &[])];
+    const MISSING_PATH_STEPS: &[Step] = &[step(phrase::StepPathExists, &[])];
 
     let has_path = error.path_kind.is_some();
     match error.class {

@@ -1,7 +1,7 @@
 //! Rules for slow operations and stalls.
 
 use monscope_core::status_import::cluster::ClusterView;
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 
 use super::Confidence::{Inferred, Observed};
 use super::health::is_check_failing;
@@ -16,6 +16,7 @@ use crate::findings::cluster::Cluster;
 use crate::findings::monitor::{Monitor, is_check_cleared};
 use crate::findings::quorum::QuorumState;
 use crate::findings::wording::format_duration;
+use crate::phrase;
 use crate::shell::Command::{InFlightOps, Restart};
 
 /// How long after its last warning a problem is considered ongoing. Warnings about slow operations and rejected peers
@@ -29,15 +30,15 @@ const MIN_STUCK_OP_AGE_SECS: u64 = 3_600;
 /// Up to this many slow operations may be reported as stuck. A higher number indicates a backlog instead.
 const MAX_STUCK_OPERATIONS: u64 = 100;
 
-const LIST_OPERATIONS: Step = step(Phrase::StepOperations, &[InFlightOps]);
-const RESTART: Step = step(Phrase::StepRestartStuck, &[Restart]);
-const RESTART_LATER: Step = step(Phrase::StepRestartLater, &[]);
+const LIST_OPERATIONS: Step = step(phrase::StepOperations, &[InFlightOps]);
+const RESTART: Step = step(phrase::StepRestartStuck, &[Restart]);
+const RESTART_LATER: Step = step(phrase::StepRestartLater, &[]);
 
 pub(super) const RULES: &[Rule] =
-    &[Rule::warning(Cause::Slow, Phrase::Slow, Detector::Monitor(detect_slowness), &[LIST_OPERATIONS, CHECK_LOAD])
+    &[Rule::warning(Cause::Slow, phrase::Slow, Detector::Monitor(detect_slowness), &[LIST_OPERATIONS, CHECK_LOAD])
         .explains(&[Kind::SlowStore])
-        .plural_title(Phrase::SlowPlural)
-        .with_likely_cause(Phrase::SlowLikely)];
+        .plural_title(phrase::SlowPlural)
+        .with_likely_cause(phrase::SlowLikely)];
 
 fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
@@ -56,7 +57,7 @@ fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     slow_ops.retain(|line| is_ongoing(cluster, monitor, line) && is_check_failing(cluster, line, "SLOW_OPS"));
 
     if let Some((stall, seconds)) = find_stall(monitor) {
-        let title = if slow_ops.is_empty() { Phrase::Stalled } else { Phrase::StalledAndSlow };
+        let title = if slow_ops.is_empty() { phrase::Stalled } else { phrase::StalledAndSlow };
         let detection = Detection::for_monitor(monitor, Observed, vec![stall])?.with_evidence(slow_ops);
         return Some(detection.with_title(title).with("span", format_duration(seconds)));
     }
@@ -64,7 +65,7 @@ fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
         return Some(describe_slow_ops(cluster, monitor, detection));
     }
     let slow_commits = incidents(monitor, &[Kind::SlowStore]);
-    Some(Detection::for_monitor(monitor, Inferred, slow_commits)?.with_title(Phrase::SlowCommit))
+    Some(Detection::for_monitor(monitor, Inferred, slow_commits)?.with_title(phrase::SlowCommit))
 }
 
 /// Returns the first message that reports a stall, and the stall's length in seconds.
@@ -106,11 +107,11 @@ fn describe_slow_ops<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detec
 
     let op_type = detection.evidence.iter().find_map(|line| line.slow_ops()?.oldest_op_type.as_deref());
     if let Some(op_type) = op_type {
-        detection.remarks.push(Phrase::SlowOpsType.with("type", op_type));
+        detection.remarks.push(phrase::SlowOpsType.with("type", op_type));
     }
     if ops.includes_other_daemons {
         let age_text = describe_age(age_secs.unwrap_or_default());
-        detection.remarks.push(Phrase::SlowOpsShared.with("count", ops.count).with("span", age_text));
+        detection.remarks.push(phrase::SlowOpsShared.with("count", ops.count).with("span", age_text));
         return detection;
     }
 
@@ -120,22 +121,22 @@ fn describe_slow_ops<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detec
         && cluster.has_quorum()
         && monitor.in_quorum != Some(false);
     if is_stuck {
-        return detection.with_likely_cause(Phrase::StuckLikely).with_steps(steps_for_stuck_ops(cluster));
+        return detection.with_likely_cause(phrase::StuckLikely).with_steps(steps_for_stuck_ops(cluster));
     }
     if op_type == Some("osd_failure") {
-        return detection.with_likely_cause(Phrase::SlowFailureReports).with_steps(&[LIST_OPERATIONS]);
+        return detection.with_likely_cause(phrase::SlowFailureReports).with_steps(&[LIST_OPERATIONS]);
     }
     detection
 }
 
 fn with_slow_ops_title<'a>(detection: Detection<'a>, ops: &SlowOps, age_secs: Option<u64>) -> Detection<'a> {
     let title = match age_secs {
-        None => Phrase::SlowOpsCount,
-        Some(_) if ops.count == 1 => Phrase::SlowOpsOneAge,
-        Some(_) => Phrase::SlowOpsAge,
+        None => phrase::SlowOpsCount,
+        Some(_) if ops.count == 1 => phrase::SlowOpsOneAge,
+        Some(_) => phrase::SlowOpsAge,
     };
     let count_text: LocalizedText =
-        if ops.count == 1 { Phrase::SlowOpsOne.into() } else { Phrase::SlowOpsMany.with("count", ops.count) };
+        if ops.count == 1 { phrase::SlowOpsOne.into() } else { phrase::SlowOpsMany.with("count", ops.count) };
     let age_text = describe_age(age_secs.unwrap_or_default());
     detection.with_title(title).with("operations", count_text).with("span", age_text)
 }

@@ -2,7 +2,6 @@
 //! verdict covers.
 
 use monscope_core::status_import::cluster::ClusterView;
-use monscope_core::text::Phrase;
 
 use super::Confidence::Observed;
 use super::FindingRole::HealthCheck;
@@ -15,6 +14,7 @@ use crate::evidence::observation::{Fact, Message, Observation, StepResult};
 use crate::findings::Cause;
 use crate::findings::cluster::Cluster;
 use crate::findings::monitor::{Monitor, is_check_cleared};
+use crate::phrase;
 use crate::shell::Command::{Compact, PlacementGroups};
 
 /// The maximum age of a logged health check that is still considered failing. The leader logs failing checks at least
@@ -24,36 +24,36 @@ const MAX_CHECK_AGE_US: i64 = 70 * 60 * 1_000_000;
 const DEFAULT_DISK_WARNING_PERCENT: u32 = 30;
 
 pub(super) const RULES: &[Rule] = &[
-    Rule::new(Cause::DiskCritical, Phrase::DiskCritical, Detector::Monitor(detect_disk_critical), &[CHECK_DISK_SPACE])
-        .plural_title(Phrase::DiskCriticalPlural)
-        .with_likely_cause(Phrase::DiskCriticalLikely)
+    Rule::new(Cause::DiskCritical, phrase::DiskCritical, Detector::Monitor(detect_disk_critical), &[CHECK_DISK_SPACE])
+        .plural_title(phrase::DiskCriticalPlural)
+        .with_likely_cause(phrase::DiskCriticalLikely)
         .role(HealthCheck),
-    Rule::new(Cause::DiskLow, Phrase::DiskLow, Detector::Monitor(detect_disk_low), &[CHECK_DISK_SPACE])
-        .plural_title(Phrase::DiskLowPlural)
-        .with_likely_cause(Phrase::DiskLowLikely)
+    Rule::new(Cause::DiskLow, phrase::DiskLow, Detector::Monitor(detect_disk_low), &[CHECK_DISK_SPACE])
+        .plural_title(phrase::DiskLowPlural)
+        .with_likely_cause(phrase::DiskLowLikely)
         .severity(Warning)
         .role(HealthCheck),
     Rule::new(
         Cause::StoreLarge,
-        Phrase::StoreLarge,
+        phrase::StoreLarge,
         Detector::Monitor(detect_store_large),
         &[
-            step(Phrase::StepPlacementGroups, &[PlacementGroups]).unless_output_known(),
-            step(Phrase::StepCompact, &[Compact]),
+            step(phrase::StepPlacementGroups, &[PlacementGroups]).unless_output_known(),
+            step(phrase::StepCompact, &[Compact]),
         ],
     )
-    .plural_title(Phrase::StoreLargePlural)
-    .with_likely_cause(Phrase::StoreLargeLikely)
+    .plural_title(phrase::StoreLargePlural)
+    .with_likely_cause(phrase::StoreLargeLikely)
     .severity(Warning)
     .role(HealthCheck),
-    Rule::new(Cause::Netsplit, Phrase::Netsplit, Detector::Cluster(detect_netsplit), &[TEST_LINK])
+    Rule::new(Cause::Netsplit, phrase::Netsplit, Detector::Cluster(detect_netsplit), &[TEST_LINK])
         .explains(&[Kind::BrokenLink, Kind::LeftOut])
         .role(HealthCheck),
     Rule::new(
         Cause::HealthCheck,
-        Phrase::OtherCheck,
+        phrase::OtherCheck,
         Detector::Cluster(detect_other_checks),
-        &[HEALTH_DETAIL, step(Phrase::StepHealthManual, &[])],
+        &[HEALTH_DETAIL, step(phrase::StepHealthManual, &[])],
     )
     .severity(Warning)
     .role(HealthCheck),
@@ -103,7 +103,7 @@ fn detect_store_large<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
         .observations
         .iter()
         .any(|observation| observation.fact == Fact::StepResult(StepResult::CleanPlacementGroups));
-    Some(if are_pgs_clean { detection.with_likely_cause(Phrase::StoreLargeClean) } else { detection })
+    Some(if are_pgs_clean { detection.with_likely_cause(phrase::StoreLargeClean) } else { detection })
 }
 
 fn detect_disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -121,7 +121,7 @@ fn detect_disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     // A warning with more free space than the default threshold suggests that the threshold was raised.
     let free_percent = detection.evidence[0].value().and_then(|text| text.parse::<u32>().ok());
     if free_percent.is_some_and(|percent| percent > DEFAULT_DISK_WARNING_PERCENT) {
-        return Some(detection.with_likely_cause(Phrase::DiskLowThreshold));
+        return Some(detection.with_likely_cause(phrase::DiskLowThreshold));
     }
     Some(detection)
 }
@@ -151,7 +151,7 @@ fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 }
 
 fn describe_netsplit(check: &Observation) -> Detection<'_> {
-    const TEST_SITES: &[Step] = &[step(Phrase::StepSiteLink, &[])];
+    const TEST_SITES: &[Step] = &[step(phrase::StepSiteLink, &[])];
 
     // Require both ends of the link, because a truncated line names only one.
     if let [a, b] = &check.monitors[..] {
@@ -162,9 +162,9 @@ fn describe_netsplit(check: &Observation) -> Detection<'_> {
     match check.detail.as_deref() {
         // If whole sites are disconnected, Ceph names the sites instead of monitors.
         Some(Detail::PartitionedSites([first, second])) => {
-            detection.with_title(Phrase::SiteSplit).with("first", first).with("second", second).with_steps(TEST_SITES)
+            detection.with_title(phrase::SiteSplit).with("first", first).with("second", second).with_steps(TEST_SITES)
         }
-        _ => detection.with_title(Phrase::OtherCheck).with("code", "MON_NETSPLIT").with_steps(&[HEALTH_DETAIL]),
+        _ => detection.with_title(phrase::OtherCheck).with("code", "MON_NETSPLIT").with_steps(&[HEALTH_DETAIL]),
     }
 }
 

@@ -1,7 +1,6 @@
 //! Rules for past outages, and for monitors that left the quorum earlier in the logs.
 
 use monscope_core::status_import::cluster::ClusterView;
-use monscope_core::text::Phrase;
 
 use super::Confidence::Inferred;
 use super::steps::{CHECK_LOAD, READ_HOST_LOGS, READ_LOG, TEST_LINK};
@@ -12,6 +11,7 @@ use crate::evidence::timeline::ClusterChange;
 use crate::findings::Cause;
 use crate::findings::monitor::Monitor;
 use crate::findings::wording::format_duration;
+use crate::phrase;
 
 /// The maximum time that the other monitors need to detect a failed monitor by timeout.
 const MAX_DETECTION_DELAY_US: i64 = 15_000_000;
@@ -19,24 +19,24 @@ const MAX_DETECTION_DELAY_US: i64 = 15_000_000;
 pub(super) const RULES: &[Rule] = &[
     Rule::warning(
         Cause::EarlierOutage,
-        Phrase::EarlierOutage,
+        phrase::EarlierOutage,
         Detector::Cluster(detect_earlier_outages),
         &[READ_LOG, READ_HOST_LOGS],
     )
     .explains(&[Kind::Stop, Kind::Lost]),
-    Rule::warning(Cause::Flapping, Phrase::Flapping, Detector::Monitor(detect_flapping), &[READ_LOG, CHECK_LOAD])
+    Rule::warning(Cause::Flapping, phrase::Flapping, Detector::Monitor(detect_flapping), &[READ_LOG, CHECK_LOAD])
         .explains(&[Kind::ComesAndGoes, Kind::Stop, Kind::Lost])
-        .with_likely_cause(Phrase::FlappingLikely),
+        .with_likely_cause(phrase::FlappingLikely),
     Rule::warning(
         Cause::Interruption,
-        Phrase::Interruption,
+        phrase::Interruption,
         Detector::Monitor(detect_interruption),
         &[READ_LOG, READ_HOST_LOGS],
     )
     .explains(&[Kind::Stop, Kind::Lost, Kind::Freeze, Kind::CutOff]),
     Rule::warning(
         Cause::EarlierBrokenLink,
-        Phrase::EarlierBrokenLink,
+        phrase::EarlierBrokenLink,
         Detector::Cluster(detect_earlier_broken_link),
         &[TEST_LINK],
     )
@@ -56,14 +56,14 @@ fn detect_earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 fn detect_earlier_outage(outage: &Observation) -> Option<Detection<'_>> {
     let (title, likely_cause) = match outage.fact {
         Fact::Change(ClusterChange::PastOutage) if outage.monitors.is_empty() => {
-            (Phrase::EarlierOutage, Phrase::EarlierOutageLikely)
+            (phrase::EarlierOutage, phrase::EarlierOutageLikely)
         }
-        Fact::Change(ClusterChange::PastOutage) => (Phrase::EarlierOutageRestarted, Phrase::EarlierOutageDown),
-        Fact::Change(ClusterChange::PastIsolation) => (Phrase::EarlierIsolation, Phrase::EarlierIsolationLikely),
+        Fact::Change(ClusterChange::PastOutage) => (phrase::EarlierOutageRestarted, phrase::EarlierOutageDown),
+        Fact::Change(ClusterChange::PastIsolation) => (phrase::EarlierIsolation, phrase::EarlierIsolationLikely),
         _ => return None,
     };
 
-    let length_phrase = if outage.count > 1 { Phrase::OutageLengthRepeated } else { Phrase::OutageLength };
+    let length_phrase = if outage.count > 1 { phrase::OutageLengthRepeated } else { phrase::OutageLength };
     let span = format_duration(outage.period?.duration_us() as f64 / 1e6);
     let length = length_phrase.with("span", span).with("count", u64::from(outage.count));
 
@@ -119,7 +119,7 @@ fn detect_flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
         return None;
     }
 
-    let title = if has_rejoined(context, monitor, &evidence) { Phrase::FlappingRejoined } else { Phrase::Flapping };
+    let title = if has_rejoined(context, monitor, &evidence) { phrase::FlappingRejoined } else { phrase::Flapping };
     let detection = Detection::for_monitor(monitor, Inferred, evidence)?;
     Some(detection.with_title(title).with("count", u64::from(departure_count)))
 }
@@ -132,10 +132,10 @@ fn detect_interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     }
 
     let likely = match departure.fact {
-        Fact::Incident(Kind::Stop) => Phrase::InterruptionKilled,
-        Fact::Incident(Kind::Freeze) => Phrase::InterruptionHung,
-        Fact::Incident(Kind::CutOff) => Phrase::InterruptionCutOff,
-        _ => Phrase::FlappingLikely,
+        Fact::Incident(Kind::Stop) => phrase::InterruptionKilled,
+        Fact::Incident(Kind::Freeze) => phrase::InterruptionHung,
+        Fact::Incident(Kind::CutOff) => phrase::InterruptionCutOff,
+        _ => phrase::FlappingLikely,
     };
     Some(Detection::for_monitor(monitor, Inferred, evidence)?.with_likely_cause(likely))
 }

@@ -22,6 +22,7 @@ use crate::findings::cluster::Cluster;
 use crate::findings::monitor::{Monitor, latest};
 use crate::findings::quorum::own_cluster_evidence;
 use crate::findings::wording::{format_duration, name};
+use crate::phrase;
 use crate::shell::Command::{
     HostAddresses, JoinWithLocation, KeyChecksum, MonDump, MonStatus, QuorumEnter, QuorumKeyChecksum, RaiseJoinDrift,
     RestoreKey, SetTiebreaker, TestPorts, Version,
@@ -35,96 +36,96 @@ const MAX_SYNC_DURATION_US: i64 = 10 * 60 * 1_000_000;
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::NoLocation,
-        Phrase::NoLocation,
+        phrase::NoLocation,
         Detector::Monitor(detect_no_location),
         &[
-            step(Phrase::StepLocations, &[MonDump]),
-            step(Phrase::StepLocation, &[JoinWithLocation]),
-            step(Phrase::StepTiebreaker, &[SetTiebreaker]),
+            step(phrase::StepLocations, &[MonDump]),
+            step(phrase::StepLocation, &[JoinWithLocation]),
+            step(phrase::StepTiebreaker, &[SetTiebreaker]),
         ],
     )
-    .with_likely_cause(Phrase::NoLocationLikely),
+    .with_likely_cause(phrase::NoLocationLikely),
     Rule::new(
         Cause::WrongFsid,
-        Phrase::WrongFsid,
+        phrase::WrongFsid,
         Detector::Cluster(detect_wrong_fsid),
-        &[step(Phrase::StepFsid, &[MonStatus, MonDump]), KEEP_STORE, CONFIRM_QUORUM, REBUILD],
+        &[step(phrase::StepFsid, &[MonStatus, MonDump]), KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
     .explains(&[Kind::OtherCluster])
-    .with_likely_cause(Phrase::WrongFsidLikely),
+    .with_likely_cause(phrase::WrongFsidLikely),
     Rule::new(
         Cause::OwnCluster,
-        Phrase::OwnCluster,
+        phrase::OwnCluster,
         Detector::Monitor(detect_own_cluster),
         &[QUERY_STATUS, KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
-    .with_likely_cause(Phrase::OwnClusterLikely),
+    .with_likely_cause(phrase::OwnClusterLikely),
     Rule::new(
         Cause::WrongKey,
-        Phrase::WrongKey,
+        phrase::WrongKey,
         Detector::Cluster(detect_wrong_key),
         &[
-            step(Phrase::StepKeys, &[QuorumKeyChecksum, KeyChecksum, Version]),
-            step(Phrase::StepKeyWithoutQuorum, &[]).only_if(StepCondition::WithoutQuorum),
-            step(Phrase::StepRestoreKey, &[RestoreKey]).only_if(StepCondition::WithQuorum),
+            step(phrase::StepKeys, &[QuorumKeyChecksum, KeyChecksum, Version]),
+            step(phrase::StepKeyWithoutQuorum, &[]).only_if(StepCondition::WithoutQuorum),
+            step(phrase::StepRestoreKey, &[RestoreKey]).only_if(StepCondition::WithQuorum),
         ],
     )
     .explains(&[Kind::CutOff, Kind::Outside])
-    .with_likely_cause(Phrase::WrongKeyLikely),
+    .with_likely_cause(phrase::WrongKeyLikely),
     Rule::new(
         Cause::Loopback,
-        Phrase::Loopback,
+        phrase::Loopback,
         Detector::Monitor(detect_loopback),
-        &[step(Phrase::StepPublicAddress, &[HostAddresses])],
+        &[step(phrase::StepPublicAddress, &[HostAddresses])],
     ),
     Rule::new(
         Cause::AddressChanged,
-        Phrase::AddressChanged,
+        phrase::AddressChanged,
         Detector::Monitor(detect_address_change),
-        &[step(Phrase::StepCompareAddress, &[HostAddresses, MonDump])],
+        &[step(phrase::StepCompareAddress, &[HostAddresses, MonDump])],
     ),
     Rule::new(
         Cause::NotInMonmap,
-        Phrase::NotInMonmap,
+        phrase::NotInMonmap,
         Detector::Monitor(detect_not_in_monmap),
-        &[step(Phrase::StepMonmap, &[MonDump]), CONFIRM_QUORUM],
+        &[step(phrase::StepMonmap, &[MonDump]), CONFIRM_QUORUM],
     )
-    .with_likely_cause(Phrase::RemovedLikely),
+    .with_likely_cause(phrase::RemovedLikely),
     Rule::new(
         Cause::EndlessSync,
-        Phrase::SyncLoop,
+        phrase::SyncLoop,
         Detector::Monitor(detect_sync_loop),
-        &[CHECK_LOAD, step(Phrase::StepJoinDrift, &[RaiseJoinDrift])],
+        &[CHECK_LOAD, step(phrase::StepJoinDrift, &[RaiseJoinDrift])],
     )
-    .with_likely_cause(Phrase::SyncLoopLikely),
+    .with_likely_cause(phrase::SyncLoopLikely),
     Rule::new(
         Cause::EndlessSync,
-        Phrase::EndlessSync,
+        phrase::EndlessSync,
         Detector::Monitor(detect_endless_sync),
         &[READ_LOG, CHECK_LOAD, TEST_MTU],
     )
-    .with_likely_cause(Phrase::EndlessSyncLikely),
+    .with_likely_cause(phrase::EndlessSyncLikely),
     Rule::new(
         Cause::Synchronizing,
-        Phrase::Synchronizing,
+        phrase::Synchronizing,
         Detector::Monitor(detect_synchronizing),
-        &[step(Phrase::StepWait, &[MonStatus])],
+        &[step(phrase::StepWait, &[MonStatus])],
     )
-    .with_likely_cause(Phrase::SynchronizingLikely)
+    .with_likely_cause(phrase::SynchronizingLikely)
     .severity(Warning),
     Rule::new(
         Cause::Joining,
-        Phrase::Joining,
+        phrase::Joining,
         Detector::Monitor(detect_joining),
-        &[QUERY_PEERS, step(Phrase::StepPeerPorts, &[TestPorts]).with_scope(StepScope::Peers)],
+        &[QUERY_PEERS, step(phrase::StepPeerPorts, &[TestPorts]).with_scope(StepScope::Peers)],
     )
-    .with_likely_cause(Phrase::JoiningLikely)
+    .with_likely_cause(phrase::JoiningLikely)
     .severity(Warning),
     Rule::new(
         Cause::QuorumExit,
-        Phrase::QuorumExit,
+        phrase::QuorumExit,
         Detector::Monitor(detect_quorum_exit),
-        &[QUERY_STATUS, step(Phrase::StepQuorumEnter, &[QuorumEnter])],
+        &[QUERY_STATUS, step(phrase::StepQuorumEnter, &[QuorumEnter])],
     )
     .explains(&[Kind::QuorumExit]),
 ];
@@ -156,18 +157,18 @@ struct MismatchDetector {
 
 const KEY_MISMATCH: MismatchDetector = MismatchDetector {
     message: Message::AuthFailed,
-    suspected_title: Phrase::WrongKeySuspected,
-    pair_title: Phrase::KeysDiffer,
-    unknown_peer_title: Phrase::KeysDifferFromPeer,
-    likely_cause: Phrase::KeysDifferLikely,
+    suspected_title: phrase::WrongKeySuspected,
+    pair_title: phrase::KeysDiffer,
+    unknown_peer_title: phrase::KeysDifferFromPeer,
+    likely_cause: phrase::KeysDifferLikely,
 };
 
 const FSID_MISMATCH: MismatchDetector = MismatchDetector {
     message: Message::ForeignFsid,
-    suspected_title: Phrase::WrongFsidSuspected,
-    pair_title: Phrase::FsidsDiffer,
-    unknown_peer_title: Phrase::FsidsDifferFromPeer,
-    likely_cause: Phrase::FsidsDifferLikely,
+    suspected_title: phrase::WrongFsidSuspected,
+    pair_title: phrase::FsidsDiffer,
+    unknown_peer_title: phrase::FsidsDifferFromPeer,
+    likely_cause: phrase::FsidsDifferLikely,
 };
 
 impl MismatchDetector {
@@ -343,7 +344,7 @@ fn detect_own_cluster<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
     // before the cluster grew.
     if quorum.is_some_and(|status| status.period.is_none() && status.is_after(detection.evidence[0])) {
         detection.confidence = Possible;
-        detection.title = Some(Phrase::OwnClusterSuspected);
+        detection.title = Some(phrase::OwnClusterSuspected);
     }
     Some(detection)
 }
@@ -358,7 +359,7 @@ fn detect_wrong_key<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         let mut rejections = detection.evidence.iter().filter(|line| line.is_message(KEY_MISMATCH.message));
         if rejections.all(|line| line.source.summary.starts_with("verify_authorizer")) {
             let title =
-                if detection.monitors.len() == 1 { KEY_MISMATCH.suspected_title } else { Phrase::KeysMayDiffer };
+                if detection.monitors.len() == 1 { KEY_MISMATCH.suspected_title } else { phrase::KeysMayDiffer };
             detection.confidence = Possible;
             detection.title = Some(title);
         }
@@ -420,7 +421,7 @@ fn detect_not_in_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     // monitor was added.
     if context.cluster.monmap?.epoch.is_none() {
         let detection = Detection::for_monitor(monitor, Possible, vec![status])?;
-        return Some(detection.with_title(Phrase::RemovedOrAdded).with_likely_cause(Phrase::RemovedOrAddedLikely));
+        return Some(detection.with_title(phrase::RemovedOrAdded).with_likely_cause(phrase::RemovedOrAddedLikely));
     }
     Detection::for_monitor(monitor, Inferred, vec![status])
 }
@@ -447,7 +448,7 @@ fn detect_joining<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     // Only the quorum can confirm that the monitor is not yet a member, because the monitor's own monmap may be
     // outdated.
     let is_confirmed = cluster.has_quorum() && is_non_member;
-    Some(if is_confirmed { detection } else { detection.with_title(Phrase::JoiningByOwnMonmap) })
+    Some(if is_confirmed { detection } else { detection.with_title(phrase::JoiningByOwnMonmap) })
 }
 
 /// Reports a monitor that is still probing, although a peer has replied that there is a quorum.
@@ -456,14 +457,14 @@ fn describe_quorum_reply<'a>(
     monitor: &Monitor<'a>,
     reply: &'a Observation,
 ) -> Option<Detection<'a>> {
-    const STEPS: &[Step] = &[step(Phrase::StepMonmap, &[MonDump]), step(Phrase::StepLeaderLog, &[])];
+    const STEPS: &[Step] = &[step(phrase::StepMonmap, &[MonDump]), step(phrase::StepLeaderLog, &[])];
     let has_no_rank = reply.value() == Some("-1") && cluster.is_member(monitor.name) != Some(true);
-    let title = if has_no_rank { Phrase::NotJoinedNoMember } else { Phrase::NotJoined };
+    let title = if has_no_rank { phrase::NotJoinedNoMember } else { phrase::NotJoined };
 
     let detection = Detection::for_monitor(monitor, Observed, vec![reply])?
         .with_title(title)
         .with_steps(STEPS)
-        .with_likely_cause(Phrase::NotJoinedLikely)
+        .with_likely_cause(phrase::NotJoinedLikely)
         .with("peer", name(reply.reporter.as_ref()?));
     Some(detection)
 }
@@ -484,7 +485,7 @@ fn detect_sync_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opt
 
     let detection = Detection::for_monitor(monitor, Observed, vec![restart])?;
     if restart.is_message(Message::FullSyncRepeated) {
-        return Some(detection.with_likely_cause(Phrase::FullSyncLoopLikely).with_steps(&[CHECK_LOAD, TEST_MTU]));
+        return Some(detection.with_likely_cause(phrase::FullSyncLoopLikely).with_steps(&[CHECK_LOAD, TEST_MTU]));
     }
     Some(detection)
 }

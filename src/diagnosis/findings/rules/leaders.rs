@@ -1,7 +1,6 @@
 //! Detects election settings that leave too few monitors that are allowed to lead.
 
 use monscope_core::mon::State;
-use monscope_core::text::Phrase;
 
 use super::Confidence::Observed;
 use super::steps::{QUERY_PEERS, READ_LOG, START_IF_DOWN, StepScope, step};
@@ -10,24 +9,25 @@ use crate::evidence::logs::Kind;
 use crate::findings::Cause;
 use crate::findings::cluster::Cluster;
 use crate::findings::wording::join_names;
+use crate::phrase;
 use crate::shell::Command::MonDump;
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::NoEligibleLeader,
-        Phrase::NoEligibleLeader,
+        phrase::NoEligibleLeader,
         Detector::Cluster(detect_no_eligible_leader),
         &[QUERY_PEERS, START_IF_DOWN.with_scope(StepScope::Peers)],
     )
     .explains(&[Kind::NoMajority, Kind::Outside])
-    .with_likely_cause(Phrase::NoEligibleLeaderLikely),
+    .with_likely_cause(phrase::NoEligibleLeaderLikely),
     Rule::new(
         Cause::OneEligibleLeader,
-        Phrase::OneLeader,
+        phrase::OneLeader,
         Detector::Cluster(|context| Vec::from_iter(detect_one_eligible_leader(context.cluster))),
-        &[step(Phrase::StepOneLeader, &[MonDump])],
+        &[step(phrase::StepOneLeader, &[MonDump])],
     )
-    .with_likely_cause(Phrase::OneLeaderLikely)
+    .with_likely_cause(phrase::OneLeaderLikely)
     .severity(Severity::Warning)
     .role(FindingRole::Remark),
 ];
@@ -64,7 +64,7 @@ fn detect_no_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
     let eligible_names: Vec<&str> = eligible.iter().map(|monitor| monitor.name).collect();
     let detection = Detection::new(running_disallowed, Observed, evidence)
         .with_evidence([setting])
-        .with("allowed", join_names(&eligible_names, Phrase::ListOr));
+        .with("allowed", join_names(&eligible_names, phrase::ListOr));
     vec![if peers.is_empty() { detection.with_steps(&[READ_LOG]) } else { detection.with_peers(peers) }]
 }
 
@@ -79,6 +79,6 @@ fn detect_one_eligible_leader<'a>(cluster: &Cluster<'a>) -> Option<Detection<'a>
     }
 
     let allowed_count = cluster.monmap?.members.iter().filter(|member| !disallowed.contains(&member.name)).count();
-    let title = if allowed_count > 1 { Phrase::OneLeaderInQuorum } else { Phrase::OneLeader };
+    let title = if allowed_count > 1 { phrase::OneLeaderInQuorum } else { phrase::OneLeader };
     Some(Detection::new(eligible_leaders, Observed, vec![setting]).with_title(title))
 }

@@ -1,7 +1,6 @@
 //! Rules for members of a quorum whose own evidence suggests that they have left it.
 
 use monscope_core::mon::State;
-use monscope_core::text::Phrase;
 
 use super::Confidence::{Observed, Possible};
 use super::steps::{GET_CURRENT_STATUS, QUERY_AGAIN, READ_JOURNAL};
@@ -12,6 +11,7 @@ use crate::evidence::observation::{Election, Fact};
 use crate::findings::Cause;
 use crate::findings::monitor::{MIN_LONG_ELECTION_US, Monitor};
 use crate::findings::wording::format_duration;
+use crate::phrase;
 
 /// The time that is allowed for between printing a status and listing the pods.
 const MAX_LISTING_DELAY_SECS: u64 = 45;
@@ -21,25 +21,25 @@ const MAX_RECENT_EXIT_SECS: u64 = 600;
 pub(super) const RULES: &[Rule] = &[
     Rule::warning(
         Cause::LogEndsOutOfQuorum,
-        Phrase::LogEndsInState,
+        phrase::LogEndsInState,
         Detector::Monitor(detect_final_absence),
         &[QUERY_AGAIN, GET_CURRENT_STATUS],
     )
     .explains(&[Kind::Outside, Kind::NoMajority])
-    .with_likely_cause(Phrase::LogEndsOutOfQuorumLikely),
+    .with_likely_cause(phrase::LogEndsOutOfQuorumLikely),
     Rule::warning(
         Cause::LogEndsOutOfQuorum,
-        Phrase::LogEndsWithoutWinner,
+        phrase::LogEndsWithoutWinner,
         Detector::Cluster(|context| Vec::from_iter(detect_open_election(context))),
         &[GET_CURRENT_STATUS],
     ),
     Rule::warning(
         Cause::Restarted,
-        Phrase::Restarted,
+        phrase::Restarted,
         Detector::Monitor(detect_restart),
         &[QUERY_AGAIN, READ_JOURNAL, GET_CURRENT_STATUS],
     )
-    .with_likely_cause(Phrase::RestartedLikely),
+    .with_likely_cause(phrase::RestartedLikely),
 ];
 
 /// Whether the monitor may be in a quorum that the input shows, and no earlier rule has found that it is not.
@@ -56,11 +56,11 @@ fn detect_final_absence<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     }
 
     let mut evidence = vec![line];
-    let mut title = Phrase::LogEndsInState;
+    let mut title = phrase::LogEndsInState;
     if state == State::Electing {
         evidence.extend(monitor.long_election(line, observations));
         let has_repeated = line.has_detail(&Detail::RepeatedRound);
-        title = if has_repeated { Phrase::LogEndsInRepeatedRounds } else { Phrase::LogEndsInLongElection };
+        title = if has_repeated { phrase::LogEndsInRepeatedRounds } else { phrase::LogEndsInLongElection };
     }
     Some(Detection::for_monitor(monitor, Observed, evidence)?.with_title(title).with("state", state.name()))
 }

@@ -11,24 +11,25 @@ use crate::evidence::observation::{Fact, Message, Observation};
 use crate::evidence::timeline::{ClusterChange, SettingChange};
 use crate::findings::Cause;
 use crate::findings::monitor::Monitor;
+use crate::phrase;
 use crate::shell::Command::MonDump;
 
-const SHOW_MONMAP: Step = step(Phrase::StepShowMonmap, &[MonDump]);
+const SHOW_MONMAP: Step = step(phrase::StepShowMonmap, &[MonDump]);
 
 pub(super) const RULES: &[Rule] = &[
-    Rule::warning(Cause::Maintenance, Phrase::Maintenance, Detector::Monitor(detect_maintenance), &[])
+    Rule::warning(Cause::Maintenance, phrase::Maintenance, Detector::Monitor(detect_maintenance), &[])
         .explains(&[Kind::Shutdown])
-        .plural_title(Phrase::MaintenancePlural)
+        .plural_title(phrase::MaintenancePlural)
         .severity(Note),
-    monmap_change_rule(Cause::MonitorAdded, Phrase::MonitorAdded, Detector::Monitor(detect_addition)),
-    monmap_change_rule(Cause::MonitorRemoved, Phrase::MonitorRemoved, Detector::Monitor(detect_removal)),
-    monmap_change_rule(Cause::ElectionSettings, Phrase::SettingStrategy, Detector::Cluster(detect_setting_changes)),
+    monmap_change_rule(Cause::MonitorAdded, phrase::MonitorAdded, Detector::Monitor(detect_addition)),
+    monmap_change_rule(Cause::MonitorRemoved, phrase::MonitorRemoved, Detector::Monitor(detect_removal)),
+    monmap_change_rule(Cause::ElectionSettings, phrase::SettingStrategy, Detector::Cluster(detect_setting_changes)),
 ];
 
 const fn monmap_change_rule(cause: Cause, title: Phrase, detector: Detector) -> Rule {
     Rule::warning(cause, title, detector, &[SHOW_MONMAP])
         .explains(&[Kind::Monmap])
-        .with_likely_cause(Phrase::MonmapChangeLikely)
+        .with_likely_cause(phrase::MonmapChangeLikely)
         .severity(Note)
 }
 
@@ -44,14 +45,14 @@ fn detect_maintenance<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<
     }
 
     let detection = Detection::for_monitor(monitor, Possible, shutdowns)?
-        .with_title(Phrase::MaintenanceUnconfirmed)
-        .with_likely_cause(Phrase::MaintenanceUnconfirmedLikely);
+        .with_title(phrase::MaintenanceUnconfirmed)
+        .with_likely_cause(phrase::MaintenanceUnconfirmedLikely);
     Some(detection.with_steps(&[QUERY_AGAIN]))
 }
 
 fn detect_addition<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let addition = monitor.find_latest(|fact| *fact == Fact::Change(ClusterChange::Added))?;
-    let title = if monitor.is_healthy_member() { Phrase::MonitorAddedJoined } else { Phrase::MonitorAdded };
+    let title = if monitor.is_healthy_member() { phrase::MonitorAddedJoined } else { phrase::MonitorAdded };
     Some(Detection::for_monitor(monitor, Observed, vec![addition])?.with_title(title))
 }
 
@@ -73,13 +74,13 @@ fn detect_setting_changes<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 fn detect_setting_change(change: &Observation) -> Option<Detection<'_>> {
     let Fact::Change(ClusterChange::Setting(setting)) = change.fact else { return None };
     let title = match setting {
-        SettingChange::Strategy => Phrase::SettingStrategy,
-        SettingChange::LeaderDisallowed => Phrase::SettingLeaderDisallowed,
-        SettingChange::LeaderAllowed => Phrase::SettingLeaderAllowed,
-        SettingChange::StretchEnabled => Phrase::SettingStretchEnabled,
-        SettingChange::StretchDisabled => Phrase::SettingStretchDisabled,
-        SettingChange::Tiebreaker => Phrase::SettingTiebreaker,
-        SettingChange::Location => Phrase::SettingLocation,
+        SettingChange::Strategy => phrase::SettingStrategy,
+        SettingChange::LeaderDisallowed => phrase::SettingLeaderDisallowed,
+        SettingChange::LeaderAllowed => phrase::SettingLeaderAllowed,
+        SettingChange::StretchEnabled => phrase::SettingStretchEnabled,
+        SettingChange::StretchDisabled => phrase::SettingStretchDisabled,
+        SettingChange::Tiebreaker => phrase::SettingTiebreaker,
+        SettingChange::Location => phrase::SettingLocation,
     };
     let monitors = change.monitors.iter().map(String::as_str).collect();
     Some(Detection::new(monitors, Observed, vec![change]).with_title(title))

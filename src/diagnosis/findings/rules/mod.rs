@@ -29,6 +29,7 @@ use super::monitor::Monitor;
 use super::{Cause, occurrence};
 use crate::evidence::logs::Kind;
 use crate::evidence::observation::{Message, Observation};
+use crate::phrase;
 pub(crate) use steps::{COLLECT_CLUSTER_STATUS, COLLECTION_STEPS, Step, StepCondition, StepScope, step_for_incident};
 
 /// All rule tables, in the order in which they run. An out-of-quorum monitor gets only the first matching explanation.
@@ -78,9 +79,9 @@ pub enum Severity {
 impl Confidence {
     pub fn label(self, lang: Lang) -> &'static str {
         lang.text(match self {
-            Self::Observed => Phrase::ReportObserved,
-            Self::Inferred => Phrase::ReportInferred,
-            Self::Possible => Phrase::ReportPossible,
+            Self::Observed => phrase::ReportObserved,
+            Self::Inferred => phrase::ReportInferred,
+            Self::Possible => phrase::ReportPossible,
         })
     }
 }
@@ -88,9 +89,9 @@ impl Confidence {
 impl Severity {
     pub fn label(self, lang: Lang) -> &'static str {
         lang.text(match self {
-            Self::Error => Phrase::ReportError,
-            Self::Warning => Phrase::ReportWarning,
-            Self::Note => Phrase::ReportNote,
+            Self::Error => phrase::ReportError,
+            Self::Warning => phrase::ReportWarning,
+            Self::Note => phrase::ReportNote,
         })
     }
 }

@@ -3,13 +3,12 @@
 use monscope_core::mon::State;
 use monscope_core::status_import::cluster::ClusterView;
 use monscope_core::status_import::observation::Answer;
-use monscope_core::text::Phrase;
 
-use super::Confidence::{self, Inferred, Observed, Possible};
+use super::Confidence::{Inferred, Observed, Possible};
 use super::steps::{
     CHECK_LOAD, DUMP_SCORES, OK_TO_STOP, QUERY_STATUS, READ_LOG, Step, StepScope, TEST_LINK, TEST_MTU, TEST_PORTS, step,
 };
-use super::{Context, Detection, Detector, FindingRole, Rule, Severity};
+use super::{Confidence, Context, Detection, Detector, FindingRole, Rule, Severity};
 use crate::evidence::detail::Detail;
 use crate::evidence::logs::Kind;
 use crate::evidence::observation::{Election, Fact, Message, Observation};
@@ -17,6 +16,7 @@ use crate::findings::Cause;
 use crate::findings::cluster::Cluster;
 use crate::findings::monitor::Monitor;
 use crate::findings::quorum::QuorumState;
+use crate::phrase;
 use crate::shell::Command::{QuorumEnter, ResumeOperator, Start, Stop};
 
 /// The maximum time from a normal start to a monitor's first election.
@@ -29,58 +29,58 @@ const MAX_SHORT_QUORUM_SECS: u64 = 10;
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::BrokenLink,
-        Phrase::BrokenLink,
+        phrase::BrokenLink,
         Detector::Cluster(detect_broken_link),
         &[
             TEST_LINK,
             DUMP_SCORES,
             OK_TO_STOP,
-            step(Phrase::StepStopOneEnd, &[Stop]).with_scope(StepScope::LastMonitor),
-            step(Phrase::StepStartAfterFix, &[Start, ResumeOperator]).with_scope(StepScope::LastMonitor),
+            step(phrase::StepStopOneEnd, &[Stop]).with_scope(StepScope::LastMonitor),
+            step(phrase::StepStartAfterFix, &[Start, ResumeOperator]).with_scope(StepScope::LastMonitor),
         ],
     )
     .explains(&[Kind::BrokenLink, Kind::LeftOut])
-    .with_likely_cause(Phrase::BrokenLinkLikely),
-    Rule::new(Cause::Mtu, Phrase::Mtu, Detector::Monitor(detect_mtu), &[TEST_MTU, TEST_PORTS])
+    .with_likely_cause(phrase::BrokenLinkLikely),
+    Rule::new(Cause::Mtu, phrase::Mtu, Detector::Monitor(detect_mtu), &[TEST_MTU, TEST_PORTS])
         .explains(&[Kind::CutOff, Kind::Outside, Kind::LeftOut])
-        .with_likely_cause(Phrase::MtuLikely),
+        .with_likely_cause(phrase::MtuLikely),
     Rule::new(
         Cause::LeftElection,
-        Phrase::LeftElection,
+        phrase::LeftElection,
         Detector::Monitor(detect_left_election),
-        &[step(Phrase::StepNotParticipating, READ_LOG.commands), step(Phrase::StepQuorumEnter, &[QuorumEnter])],
+        &[step(phrase::StepNotParticipating, READ_LOG.commands), step(phrase::StepQuorumEnter, &[QuorumEnter])],
     )
-    .with_likely_cause(Phrase::LeftElectionLikely),
-    Rule::new(Cause::StaleMonmap, Phrase::StaleMonmap, Detector::Monitor(detect_stale_monmap), &[READ_LOG, TEST_PORTS])
-        .with_likely_cause(Phrase::StaleMonmapLikely),
-    Rule::new(Cause::Partition, Phrase::Partition, Detector::Monitor(detect_partition), &[TEST_PORTS, TEST_MTU])
+    .with_likely_cause(phrase::LeftElectionLikely),
+    Rule::new(Cause::StaleMonmap, phrase::StaleMonmap, Detector::Monitor(detect_stale_monmap), &[READ_LOG, TEST_PORTS])
+        .with_likely_cause(phrase::StaleMonmapLikely),
+    Rule::new(Cause::Partition, phrase::Partition, Detector::Monitor(detect_partition), &[TEST_PORTS, TEST_MTU])
         .explains(&[Kind::CutOff, Kind::Outside])
-        .plural_title(Phrase::PartitionPlural)
-        .with_likely_cause(Phrase::PartitionLikely),
+        .plural_title(phrase::PartitionPlural)
+        .with_likely_cause(phrase::PartitionLikely),
     Rule::new(
         Cause::Unreachable,
-        Phrase::Unreachable,
+        phrase::Unreachable,
         Detector::Monitor(detect_unreachable),
-        &[TEST_PORTS, step(Phrase::StepKeyErrors, READ_LOG.commands)],
+        &[TEST_PORTS, step(phrase::StepKeyErrors, READ_LOG.commands)],
     )
     .explains(&[Kind::CutOff, Kind::Outside])
-    .plural_title(Phrase::UnreachablePlural),
+    .plural_title(phrase::UnreachablePlural),
     Rule::new(
         Cause::NoLeader,
-        Phrase::NoLeader,
+        phrase::NoLeader,
         Detector::Cluster(detect_no_leader),
         &[READ_LOG, DUMP_SCORES, TEST_PORTS, TEST_MTU],
     )
-    .with_likely_cause(Phrase::NoLeaderLikely)
+    .with_likely_cause(phrase::NoLeaderLikely)
     .explains(&[Kind::NoMajority, Kind::Outside]),
     Rule::new(
         Cause::RepeatedElections,
-        Phrase::RepeatedElections,
+        phrase::RepeatedElections,
         Detector::Cluster(detect_repeated_elections),
         &[DUMP_SCORES, QUERY_STATUS, CHECK_LOAD],
     )
     .explains(&[Kind::Elections])
-    .with_likely_cause(Phrase::RepeatedElectionsLikely)
+    .with_likely_cause(phrase::RepeatedElectionsLikely)
     .role(FindingRole::Remark),
 ];
 
@@ -110,7 +110,7 @@ fn detect_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
             }
             // The rule's own likely cause describes repeated elections.
             if cluster.verdict.storm_elections.is_empty() {
-                candidate.likely_cause = Some(Phrase::LinkFaultLikely);
+                candidate.likely_cause = Some(phrase::LinkFaultLikely);
             }
             detections.push(candidate);
         }
@@ -120,7 +120,7 @@ fn detect_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
 fn link_detection<'a>(ends: [&'a str; 2], confidence: Confidence, evidence: Vec<&'a Observation>) -> Detection<'a> {
     let detection = Detection::new(ends.into(), confidence, evidence);
-    if confidence == Possible { detection.with_title(Phrase::BrokenLinkSuspected) } else { detection }
+    if confidence == Possible { detection.with_title(phrase::BrokenLinkSuspected) } else { detection }
 }
 
 /// Finds pairs of monitors that report each other as dead, although pings show that both are running.
@@ -365,7 +365,7 @@ fn detect_partition<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opt
     // to tell them apart.
     let may_have_exited_quorum =
         monitor.log_end().is_none() && context.cluster.quorum().is_none_or(|quorum| quorum.epoch.is_none());
-    Some(if may_have_exited_quorum { detection.with_likely_cause(Phrase::PartitionOrExitLikely) } else { detection })
+    Some(if may_have_exited_quorum { detection.with_likely_cause(phrase::PartitionOrExitLikely) } else { detection })
 }
 
 fn detect_unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -377,14 +377,14 @@ fn detect_unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
         && let Some(seen_at) = detection.evidence[0].at()
         && seen_at.since(started_at) <= MAX_FIRST_PROBE_DELAY_US
     {
-        let detection = detection.with_title(Phrase::NotJoinedSinceStart);
-        return Some(detection.with_likely_cause(Phrase::NotJoinedSinceStartLikely));
+        let detection = detection.with_title(phrase::NotJoinedSinceStart);
+        return Some(detection.with_likely_cause(phrase::NotJoinedSinceStartLikely));
     }
 
     // Suggest a wrong key as a cause only if the monitor's log is missing, because the log would show that error.
     let (causes, likely_cause) = match monitor.log_end() {
-        Some(_) => (Phrase::UnreachableCauses, Phrase::UnreachableLikely),
-        None => (Phrase::UnreachableOrKeyCauses, Phrase::UnreachableOrKey),
+        Some(_) => (phrase::UnreachableCauses, phrase::UnreachableLikely),
+        None => (phrase::UnreachableOrKeyCauses, phrase::UnreachableOrKey),
     };
     Some(detection.with("causes", causes).with_likely_cause(likely_cause))
 }
@@ -415,22 +415,22 @@ fn detect_no_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
     let mut detection = Detection::new(names, Possible, evidence);
     if has_conflicting_input {
-        detection.title = Some(Phrase::NoLeaderDisputed);
+        detection.title = Some(phrase::NoLeaderDisputed);
     } else if are_all_probing {
-        detection.title = Some(Phrase::NotFoundEachOther);
+        detection.title = Some(phrase::NotFoundEachOther);
     }
     vec![detection]
 }
 
 fn detect_epoch_rise<'a>(cluster: &Cluster<'a>) -> Option<Detection<'a>> {
-    const STEPS: &[Step] = &[step(Phrase::StepWatchEpoch, QUERY_STATUS.commands), READ_LOG];
+    const STEPS: &[Step] = &[step(phrase::StepWatchEpoch, QUERY_STATUS.commands), READ_LOG];
     let [(from, earlier), (to, later)] = cluster.verdict.epoch_rise?;
 
     let detection = Detection::new(Vec::new(), Observed, vec![earlier, later])
-        .with_title(Phrase::EpochRose)
+        .with_title(phrase::EpochRose)
         .with_severity(Severity::Warning)
         .with_peers(vec![later.monitors.first()?])
-        .with_likely_cause(Phrase::EpochRoseLikely)
+        .with_likely_cause(phrase::EpochRoseLikely)
         .with_steps(STEPS)
         .with("from", from.to_string())
         .with("to", to.to_string());

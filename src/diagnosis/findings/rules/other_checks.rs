@@ -13,26 +13,27 @@ use crate::evidence::logs::Kind;
 use crate::evidence::observation::{Message, Observation};
 use crate::findings::Cause;
 use crate::findings::cluster::Cluster;
+use crate::phrase;
 use crate::shell::Command::OsdsDown;
 
-const FIND_HOST_STEPS: &[Step] = &[step(Phrase::StepFindHost, &[OsdsDown]), TRIAGE];
+const FIND_HOST_STEPS: &[Step] = &[step(phrase::StepFindHost, &[OsdsDown]), TRIAGE];
 
 pub(super) const FAILED_HOST_RULES: &[Rule] = &[
     Rule::new(
         Cause::SiteDown,
-        Phrase::SiteDown,
+        phrase::SiteDown,
         Detector::Cluster(detect_site_down),
-        &[step(Phrase::StepSite, &[]), step(Phrase::StepWhichSite, &[OsdsDown])],
+        &[step(phrase::StepSite, &[]), step(phrase::StepWhichSite, &[OsdsDown])],
     )
-    .with_likely_cause(Phrase::SiteDownLikely)
+    .with_likely_cause(phrase::SiteDownLikely)
     .explains(&[Kind::Lost, Kind::Stop]),
-    Rule::new(Cause::HostDown, Phrase::HostDown, Detector::Cluster(detect_host_down), &[step(Phrase::StepHost, &[])])
-        .plural_title(Phrase::HostDownPlural)
+    Rule::new(Cause::HostDown, phrase::HostDown, Detector::Cluster(detect_host_down), &[step(phrase::StepHost, &[])])
+        .plural_title(phrase::HostDownPlural)
         .explains(&[Kind::Lost, Kind::Stop]),
 ];
 
 pub(super) const NON_MONITOR_RULES: &[Rule] =
-    &[Rule::warning(Cause::OutsideMonitors, Phrase::OtherChecks, Detector::Cluster(detect_non_monitor_checks), &[])
+    &[Rule::warning(Cause::OutsideMonitors, phrase::OtherChecks, Detector::Cluster(detect_non_monitor_checks), &[])
         .severity(Severity::Note)];
 
 /// Returns the health checks that are still failing, on any topic, each with its line and without repetitions.
@@ -102,13 +103,13 @@ fn detect_site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     }
 
     let site_label = match site {
-        Some("datacenter") => Phrase::SiteDataCenter,
+        Some("datacenter") => phrase::SiteDataCenter,
         Some(bucket_type) => Phrase::verbatim(bucket_type),
-        None => Phrase::SiteUnknown,
+        None => phrase::SiteUnknown,
     };
     let (failure_phrase, confidence) =
-        if is_stretch_degraded { (Phrase::SiteFailureStretched, Inferred) } else { (Phrase::SiteFailure, Possible) };
-    let title = if monitors.is_empty() { Phrase::verbatim("{failure}") } else { Phrase::SiteDown };
+        if is_stretch_degraded { (phrase::SiteFailureStretched, Inferred) } else { (phrase::SiteFailure, Possible) };
+    let title = if monitors.is_empty() { Phrase::verbatim("{failure}") } else { phrase::SiteDown };
     let detection = Detection::new(monitors, confidence, check_lines(&checks))
         .with_title(title)
         .with("failure", failure_phrase.with("site", LocalizedText::from(site_label)))
@@ -152,13 +153,13 @@ fn suspect_failed_hosts<'a>(
     }
 
     let title = match monitors.len() {
-        0 => Phrase::HostDownUnnamed,
-        1 => Phrase::HostDownSuspected,
-        _ => Phrase::HostDownSuspectedPlural,
+        0 => phrase::HostDownUnnamed,
+        1 => phrase::HostDownSuspected,
+        _ => phrase::HostDownSuspectedPlural,
     };
     let detection = Detection::new(monitors, Possible, check_lines(checks))
         .with_title(title)
-        .with_likely_cause(Phrase::HostDownLikely)
+        .with_likely_cause(phrase::HostDownLikely)
         .with_evidence(context.cluster.quorum().map(|quorum| quorum.observation))
         .with_steps(FIND_HOST_STEPS);
     Some(detection)
@@ -181,7 +182,7 @@ fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
     let mut detection = Detection::new(Vec::new(), Observed, check_lines(&checks));
     if let Some(osds) = checks.iter().map(|(_, check)| &check.slow_osds).rfind(|osds| !osds.is_empty()) {
         let osds: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
-        detection = detection.with_likely_cause(Phrase::SlowOsds).with("osds", osds.join(", "));
+        detection = detection.with_likely_cause(phrase::SlowOsds).with("osds", osds.join(", "));
     }
 
     // Ask for `ceph health detail` if a topic is unknown, unless the input has it: undated checks with their codes.
@@ -200,13 +201,13 @@ fn is_monitor_crash(context: &Context<'_, '_>, check: &FailedCheck) -> bool {
 
 fn format_topics(topics: &[HealthTopic]) -> LocalizedText {
     let topic_label = |topic: &HealthTopic| match topic {
-        HealthTopic::SiteDown(_) | HealthTopic::DegradedStretch | HealthTopic::HostDown => Phrase::TopicHosts,
-        HealthTopic::Osds => Phrase::TopicOsds,
-        HealthTopic::Pools => Phrase::TopicPools,
+        HealthTopic::SiteDown(_) | HealthTopic::DegradedStretch | HealthTopic::HostDown => phrase::TopicHosts,
+        HealthTopic::Osds => phrase::TopicOsds,
+        HealthTopic::Pools => phrase::TopicPools,
         HealthTopic::FileSystems => Phrase::verbatim("CephFS"),
-        HealthTopic::Managers => Phrase::TopicManagers,
-        HealthTopic::Authentication => Phrase::TopicAuthentication,
-        HealthTopic::Monitors | HealthTopic::Unknown => Phrase::TopicUnknown,
+        HealthTopic::Managers => phrase::TopicManagers,
+        HealthTopic::Authentication => phrase::TopicAuthentication,
+        HealthTopic::Monitors | HealthTopic::Unknown => phrase::TopicUnknown,
     };
-    LocalizedText::list(topics.iter().map(|topic| topic_label(topic).into()), Phrase::ListAnd)
+    LocalizedText::list(topics.iter().map(|topic| topic_label(topic).into()), phrase::ListAnd)
 }

@@ -2,7 +2,6 @@
 
 use monscope_core::mon::State;
 use monscope_core::status_import::cluster::ClusterView;
-use monscope_core::text::Phrase;
 
 use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
@@ -20,6 +19,7 @@ use crate::findings::monitor::{Monitor, latest};
 use crate::findings::occurrence::last_working_time;
 use crate::findings::wording::names;
 use crate::findings::{Cause, QuorumState};
+use crate::phrase;
 use crate::shell::Command::{ClusterStatus, ProcessState, Restart, ServiceStatus, TestPorts};
 
 /// The time after which probing is no longer a routine part of a start or a failover.
@@ -28,68 +28,68 @@ const MIN_PROBING_US: i64 = 1_000_000;
 pub(super) const DOWN_RULES: &[Rule] = &[
     Rule::new(
         Cause::Stopped,
-        Phrase::Stopped,
+        phrase::Stopped,
         Detector::Monitor(detect_stopped),
         &[CHECK_SERVICE, READ_LOG, START_MONITOR],
     )
     .explains(&[Kind::Shutdown, Kind::Stop, Kind::Lost])
-    .plural_title(Phrase::StoppedPlural),
+    .plural_title(phrase::StoppedPlural),
     Rule::new(
         Cause::Hung,
-        Phrase::Hung,
+        phrase::Hung,
         Detector::Monitor(detect_hung),
         &[
-            step(Phrase::StepHung, &[ProcessState]),
+            step(phrase::StepHung, &[ProcessState]),
             CHECK_LOAD,
             OK_TO_STOP.with_scope(StepScope::Monitors),
-            step(Phrase::StepRestartHung, &[Restart]),
+            step(phrase::StepRestartHung, &[Restart]),
         ],
     )
     .explains(&[Kind::Lost, Kind::Freeze])
-    .plural_title(Phrase::HungPlural)
-    .with_likely_cause(Phrase::HungLikely),
+    .plural_title(phrase::HungPlural)
+    .with_likely_cause(phrase::HungLikely),
 ];
 
 pub(super) const FALLBACK_RULES: &[Rule] = &[
     Rule::new(
         Cause::Isolated,
-        Phrase::Isolated,
+        phrase::Isolated,
         Detector::Cluster(detect_isolated),
-        &[QUERY_PEERS, READ_LOG, step(Phrase::StepPeerPorts, &[TestPorts]).with_scope(StepScope::Peers)],
+        &[QUERY_PEERS, READ_LOG, step(phrase::StepPeerPorts, &[TestPorts]).with_scope(StepScope::Peers)],
     )
     .explains(&[Kind::NoMajority, Kind::Outside])
-    .plural_title(Phrase::IsolatedPlural)
-    .with_likely_cause(Phrase::IsolatedLikely),
-    Rule::new(Cause::Absent, Phrase::Absent, Detector::Monitor(detect_absent), &[TRIAGE, CHECK_SERVICE, READ_LOG])
+    .plural_title(phrase::IsolatedPlural)
+    .with_likely_cause(phrase::IsolatedLikely),
+    Rule::new(Cause::Absent, phrase::Absent, Detector::Monitor(detect_absent), &[TRIAGE, CHECK_SERVICE, READ_LOG])
         .explains(&[Kind::Lost, Kind::Stop])
-        .plural_title(Phrase::AbsentPlural),
-    Rule::new(Cause::Unresponsive, Phrase::Unresponsive, Detector::Monitor(detect_unresponsive), &[TRIAGE]),
+        .plural_title(phrase::AbsentPlural),
+    Rule::new(Cause::Unresponsive, phrase::Unresponsive, Detector::Monitor(detect_unresponsive), &[TRIAGE]),
     Rule::new(
         Cause::AbsentUnnamed,
-        Phrase::AbsentUnnamed,
+        phrase::AbsentUnnamed,
         Detector::Cluster(detect_absent_unnamed),
-        &[step(Phrase::StepWhoIsDown, &[ClusterStatus])],
+        &[step(phrase::StepWhoIsDown, &[ClusterStatus])],
     ),
     Rule::new(
         Cause::Disagreement,
-        Phrase::Disagreement,
+        phrase::Disagreement,
         Detector::Monitor(detect_disagreement),
-        &[step(Phrase::StepAskAgain, &[ServiceStatus]), QUERY_STATUS],
+        &[step(phrase::StepAskAgain, &[ServiceStatus]), QUERY_STATUS],
     )
     .severity(Warning),
     Rule::warning(
         Cause::Disagreement,
-        Phrase::RivalQuorum,
+        phrase::RivalQuorum,
         Detector::Cluster(detect_rival_quorum),
         &[GET_CURRENT_STATUS],
     ),
     Rule::warning(
         Cause::NotReady,
-        Phrase::PodNotReady,
+        phrase::PodNotReady,
         Detector::Monitor(detect_not_ready),
         &[DESCRIBE_POD, GET_CURRENT_STATUS],
     )
-    .with_likely_cause(Phrase::PodNotReadyLikely),
+    .with_likely_cause(phrase::PodNotReadyLikely),
 ];
 
 /// Detects a monitor that a process list shows neither as healthy nor as stopped.
@@ -105,7 +105,7 @@ fn detect_not_ready<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opt
         return Some(detection);
     }
 
-    let detection = detection.with_title(Phrase::DaemonUnconfirmed).with_likely_cause(Phrase::DaemonUnconfirmedLikely);
+    let detection = detection.with_title(phrase::DaemonUnconfirmed).with_likely_cause(phrase::DaemonUnconfirmedLikely);
     Some(detection.with_steps(&[CHECK_SERVICE, GET_CURRENT_STATUS]))
 }
 
@@ -117,7 +117,7 @@ fn detect_rival_quorum<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
     let has_same_members = quorum.is_some_and(|quorum| quorum.has_same_members(rival));
     match rival.size {
-        Some(size) if has_same_members => vec![detection.with_title(Phrase::RivalSize).with("size", size as u64)],
+        Some(size) if has_same_members => vec![detection.with_title(phrase::RivalSize).with("size", size as u64)],
         _ => vec![detection.with("members", names(rival.members))],
     }
 }
@@ -152,13 +152,13 @@ fn describe_stop<'a>(monitor: &Monitor<'a>, evidence: Vec<&'a Observation>) -> O
         .with_evidence(monitor.last_errors());
 
     if is_clean_shutdown {
-        return Some(detection.with_likely_cause(Phrase::StoppedOrderly).with_steps(&[CHECK_SERVICE, START_IF_DOWN]));
+        return Some(detection.with_likely_cause(phrase::StoppedOrderly).with_steps(&[CHECK_SERVICE, START_IF_DOWN]));
     }
     if is_socket_refused {
-        detection = detection.with_likely_cause(Phrase::StoppedAbruptly);
+        detection = detection.with_likely_cause(phrase::StoppedAbruptly);
     }
     if has_failed {
-        detection = detection.with_title(Phrase::ExitedWithError).with_steps(&[READ_JOURNAL, READ_LOG, START_MONITOR]);
+        detection = detection.with_title(phrase::ExitedWithError).with_steps(&[READ_JOURNAL, READ_LOG, START_MONITOR]);
     }
     Some(detection)
 }
@@ -172,11 +172,11 @@ fn detect_missing_socket<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Op
     }
 
     let is_non_member = cluster.is_member(monitor.name) == Some(false) && cluster.is_monmap_current();
-    let title = if is_non_member { Phrase::NoSocketNoMember } else { Phrase::NoSocket };
+    let title = if is_non_member { phrase::NoSocketNoMember } else { phrase::NoSocket };
     let failed_start = monitor
         .last_message(&[Message::Started])
         .filter(|start| monitor.logged_state().is_none_or(|(state_evidence, _)| start.is_after(state_evidence)));
-    let likely_cause = if failed_start.is_some() { Phrase::NoSocketAfterStart } else { Phrase::NoSocketLikely };
+    let likely_cause = if failed_start.is_some() { phrase::NoSocketAfterStart } else { phrase::NoSocketLikely };
     Some(detection.with_title(title).with_likely_cause(likely_cause).with_evidence(failed_start))
 }
 
@@ -213,11 +213,11 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detection = Detection::new(isolated_monitors.iter().map(|monitor| monitor.name).collect(), Possible, evidence);
     let are_probing_each_other = states.len() > 1 && states.iter().all(|state| *state == State::Probing);
     if are_probing_each_other && silent_peers.is_empty() {
-        let detection = detection.with_title(Phrase::NotFoundEachOther).with_likely_cause(Phrase::NotFoundLikely);
+        let detection = detection.with_title(phrase::NotFoundEachOther).with_likely_cause(phrase::NotFoundLikely);
         return vec![detection.with_steps(&[TEST_PORTS, QUERY_STATUS])];
     }
 
-    let peers_text = if silent_peers.is_empty() { Phrase::ReportOthers.into() } else { names(&silent_peers) };
+    let peers_text = if silent_peers.is_empty() { phrase::ReportOthers.into() } else { names(&silent_peers) };
     vec![detection.with_peers(silent_peers).with("peers", peers_text).with("state", states[0].name())]
 }
 
@@ -294,7 +294,7 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
     }
 
     if let Some(process) = monitor.find_latest(|fact| *fact == Fact::Process { is_running: true }) {
-        detection = detection.with_title(Phrase::AbsentRunning).with_evidence([process]);
+        detection = detection.with_title(phrase::AbsentRunning).with_evidence([process]);
     }
     if departure.is_none()
         && let Some((state_evidence, state)) = monitor.logged_state()
@@ -302,7 +302,7 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
     {
         detection.last_seen = Some(at);
         detection.evidence.push(state_evidence);
-        detection = detection.with_likely_cause(Phrase::AbsentLastSeen).with("state", state.name());
+        detection = detection.with_likely_cause(phrase::AbsentLastSeen).with("state", state.name());
     }
     Some(detection)
 }
@@ -371,12 +371,12 @@ fn detect_disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     let lacks_only_socket = stops.iter().all(|line| line.is_message(Message::SocketMissing));
     let detection = Detection::for_monitor(monitor, Possible, stops)?.with_evidence([quorum.observation]);
     if lacks_only_socket {
-        return Some(detection.with_likely_cause(Phrase::NoSocketLikely));
+        return Some(detection.with_likely_cause(phrase::NoSocketLikely));
     }
 
     let mut stop_kinds = monitor.failures.iter().map(|failure| failure.kind).filter(|kind| kind.is_stop());
     if stop_kinds.all(FailureKind::is_restart) {
-        return Some(detection.with_title(Phrase::DisagreementRestarted).with_steps(&[GET_CURRENT_STATUS]));
+        return Some(detection.with_title(phrase::DisagreementRestarted).with_steps(&[GET_CURRENT_STATUS]));
     }
     Some(with_container_steps(detection))
 }

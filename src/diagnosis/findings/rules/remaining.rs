@@ -1,6 +1,6 @@
 //! Fallback rules for errors that no earlier rule has covered.
 
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 
 use super::Confidence::Observed;
 use super::FindingRole::{Explanation, Remark};
@@ -15,6 +15,7 @@ use crate::findings::Cause;
 use crate::findings::cluster::Cluster;
 use crate::findings::monitor::{FATAL_MESSAGES, Monitor};
 use crate::findings::wording::name;
+use crate::phrase;
 use crate::shell::Command::{ClusterErrors, MonDump, ReadLog, Scrub};
 
 /// Nonfatal errors that `detect_other_errors` reports if no other finding cites them, even if the fault has ended.
@@ -40,51 +41,51 @@ const SYSTEMD_EXIT_STATUSES: std::ops::RangeInclusive<u8> = 200..=245;
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::StoreMismatch,
-        Phrase::StoreMismatch,
+        phrase::StoreMismatch,
         Detector::Cluster(detect_store_mismatch),
-        &[step(Phrase::StepScrub, &[Scrub, ClusterErrors]), CHECK_DISK_ERRORS, step(Phrase::StepRebuildMinority, &[])],
+        &[step(phrase::StepScrub, &[Scrub, ClusterErrors]), CHECK_DISK_ERRORS, step(phrase::StepRebuildMinority, &[])],
     )
-    .with_likely_cause(Phrase::StoreMismatchLikely)
+    .with_likely_cause(phrase::StoreMismatchLikely)
     .role(Remark),
     Rule::warning(
         Cause::StoreError,
-        Phrase::UnattributedStoreError,
+        phrase::UnattributedStoreError,
         Detector::Cluster(detect_store_error),
-        &[step(Phrase::StepFindStoreOwner, &[ReadLog]), CHECK_DISK_ERRORS],
+        &[step(phrase::StepFindStoreOwner, &[ReadLog]), CHECK_DISK_ERRORS],
     )
-    .with_likely_cause(Phrase::UnattributedStoreErrorLikely),
+    .with_likely_cause(phrase::UnattributedStoreErrorLikely),
     Rule::warning(
         Cause::IgnoredPeer,
-        Phrase::PeerUnknown,
+        phrase::PeerUnknown,
         Detector::Monitor(detect_ignored_peer),
-        &[step(Phrase::StepMonmap, &[MonDump])],
+        &[step(phrase::StepMonmap, &[MonDump])],
     )
-    .plural_title(Phrase::PeerUnknown)
-    .with_likely_cause(Phrase::PeerUnknownLikely),
-    Rule::warning(Cause::CatchingUp, Phrase::CatchingUp, Detector::Monitor(detect_catching_up), &[])
-        .plural_title(Phrase::CatchingUp)
+    .plural_title(phrase::PeerUnknown)
+    .with_likely_cause(phrase::PeerUnknownLikely),
+    Rule::warning(Cause::CatchingUp, phrase::CatchingUp, Detector::Monitor(detect_catching_up), &[])
+        .plural_title(phrase::CatchingUp)
         .severity(Severity::Note),
     Rule::warning(
         Cause::AddressChanged,
-        Phrase::AddressMismatch,
+        phrase::AddressMismatch,
         Detector::Monitor(detect_ignored_address),
-        &[step(Phrase::StepMonAddr, &[MonDump])],
+        &[step(phrase::StepMonAddr, &[MonDump])],
     )
     .severity(Severity::Note),
     Rule::warning(
         Cause::OtherErrors,
-        Phrase::OtherErrors,
+        phrase::OtherErrors,
         Detector::Monitor(detect_other_errors),
         &[READ_LOG, READ_HOST_LOGS],
     )
-    .plural_title(Phrase::OtherErrors),
+    .plural_title(phrase::OtherErrors),
     Rule::warning(
         Cause::Unrecognized,
-        Phrase::Unrecognized,
+        phrase::Unrecognized,
         Detector::Cluster(detect_unrecognized),
         &[READ_LOG, SEARCH_TRACKER],
     )
-    .plural_title(Phrase::Unrecognized),
+    .plural_title(phrase::Unrecognized),
 ];
 
 /// Detects stores that differed during a scrub. Even an old mismatch is reported, because no log line proves that it
@@ -102,9 +103,9 @@ fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let has_mismatch = |monitor: &&Monitor<'a>| !monitor.messages(&[Message::ScrubMismatch]).is_empty();
     let monitors: Vec<&str> = cluster.monitors.iter().filter(has_mismatch).map(|monitor| monitor.name).collect();
     let title = match monitors.len() {
-        0 => Phrase::StoreMismatchUnnamed,
-        1 => Phrase::StoreMismatchOne,
-        _ => Phrase::StoreMismatch,
+        0 => phrase::StoreMismatchUnnamed,
+        1 => phrase::StoreMismatchOne,
+        _ => phrase::StoreMismatch,
     };
     vec![Detection::new(monitors, Observed, evidence).with_title(title)]
 }
@@ -134,11 +135,11 @@ fn detect_other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     let is_ongoing =
         |kind| evidence.iter().any(|line| line.is_message(kind) && context.cluster.is_recent(line, MAX_ONGOING_AGE_US));
     let title = if is_ongoing(Message::ForeignFsid) {
-        Some(Phrase::OtherFsid)
+        Some(phrase::OtherFsid)
     } else if is_ongoing(Message::AuthFailed) {
-        Some(Phrase::OtherKey)
+        Some(phrase::OtherKey)
     } else if !monitor.current_messages(&kinds).is_empty() && monitor.is_stopped() {
-        Some(Phrase::FurtherErrors)
+        Some(phrase::FurtherErrors)
     } else {
         None
     };
@@ -157,7 +158,7 @@ fn detect_unrecognized<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     }
 
     let Some(detection) = cite_newest(context, Vec::new(), unexplained::find(context)) else { return Vec::new() };
-    vec![detection.with_title(Phrase::Unexplained).with_steps(COLLECTION_STEPS)]
+    vec![detection.with_title(phrase::Unexplained).with_steps(COLLECTION_STEPS)]
 }
 
 /// Creates a detection from the newest `lines` that no finding cites yet.
@@ -177,7 +178,7 @@ fn cite_newest<'a>(
 
     let mut detection = Detection::new(monitors, Observed, lines);
     if omitted_count > 0 {
-        detection.remarks.push(Phrase::OmittedErrors.with("count", omitted_count as u64));
+        detection.remarks.push(phrase::OmittedErrors.with("count", omitted_count as u64));
     }
     Some(detection)
 }
@@ -195,7 +196,7 @@ fn detect_recent_messages<'a>(
 fn detect_ignored_peer<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let detection = match detect_recent_messages(context, monitor, &[Message::PeerTooOld]) {
         Some(too_old) => {
-            too_old.with_title(Phrase::PeerTooOld).with_likely_cause(Phrase::TooOldLikely).with_steps(&[CHECK_VERSIONS])
+            too_old.with_title(phrase::PeerTooOld).with_likely_cause(phrase::TooOldLikely).with_steps(&[CHECK_VERSIONS])
         }
         None => detect_recent_messages(context, monitor, &[Message::PeerUnknown])?,
     };
@@ -255,10 +256,10 @@ fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Lo
         symptoms.iter().filter(|line| line.slow_ops().is_some_and(|ops| !ops.includes_other_daemons)).collect();
     if !own_slow_op_lines.is_empty() && !monitor.is_stopped() {
         if let Some(age_secs) = own_slow_op_lines.iter().filter_map(|line| oldest_op_age_secs(line)).max() {
-            remarks.push(Phrase::HasWaited.with("span", describe_age(age_secs)));
+            remarks.push(phrase::HasWaited.with("span", describe_age(age_secs)));
         }
         if own_slow_op_lines.iter().filter_map(|line| line.slow_ops()).any(|ops| ops.has_initial_monmap) {
-            remarks.push(Phrase::HasInitialMonmap.into());
+            remarks.push(phrase::HasInitialMonmap.into());
         }
     }
 
@@ -267,7 +268,7 @@ fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Lo
         _ => None,
     });
     if let Some(status) = systemd_status {
-        remarks.push(Phrase::SystemdFailed.with("status", u64::from(status)));
+        remarks.push(phrase::SystemdFailed.with("status", u64::from(status)));
     }
 
     remarks.into_iter().map(|remark| remark.with("mon", name(monitor.name))).collect()

@@ -1,7 +1,5 @@
 //! Rules for the fatal errors that make `ceph-mon` exit.
 
-use monscope_core::text::Phrase;
-
 use super::Confidence::Observed;
 use super::crashes::{CHECK_LIMITS, describe_error};
 use super::steps::{
@@ -11,17 +9,17 @@ use super::steps::{
 use super::{Context, Detection, Detector, Rule, Severity};
 use crate::evidence::detail::{Detail, ErrorClass, PathKind};
 use crate::evidence::logs::Kind;
-use crate::evidence::observation::Message;
 use crate::evidence::observation::Message::*;
-use crate::evidence::observation::{Fact, Observation};
+use crate::evidence::observation::{Fact, Message, Observation};
 use crate::findings::Cause;
 use crate::findings::failure::MAX_AGE_US;
 use crate::findings::monitor::Monitor;
+use crate::phrase;
 use crate::shell::Command::{
     DescribeContainer, DiskSpace, HostAddresses, ListStore, ListeningPorts, MonDump, ProcessState, RestoreOwner, Start,
 };
 
-const CHECK_ADDRESSES: Step = step(Phrase::StepAddresses, &[HostAddresses]);
+const CHECK_ADDRESSES: Step = step(phrase::StepAddresses, &[HostAddresses]);
 const REBUILD_STORE_STEPS: &[Step] = &[CHECK_STORE, KEEP_STORE, CONFIRM_QUORUM, REBUILD];
 const UPGRADE_STEPS: &[Step] = &[CHECK_VERSIONS];
 
@@ -30,127 +28,127 @@ const REBUILD_MESSAGES: &[Message] = &[StoreMissing, StoreCorrupt, StoreUnreadab
 
 pub(super) const RULES: &[Rule] = &[
     // This rule precedes all that suggest a rebuild, because a new store on the same device would fail too.
-    Rule::new(Cause::StoreUnreadable, Phrase::StoreError, Detector::Monitor(detect_device_error), &[CHECK_STORE])
-        .with_likely_cause(Phrase::DeviceLikely),
+    Rule::new(Cause::StoreUnreadable, phrase::StoreError, Detector::Monitor(detect_device_error), &[CHECK_STORE])
+        .with_likely_cause(phrase::DeviceLikely),
     Rule::new(
         Cause::Removed,
-        Phrase::Removed,
+        phrase::Removed,
         Detector::Messages(&[Removed]),
         &[
-            step(Phrase::StepMonmap, &[MonDump]),
+            step(phrase::StepMonmap, &[MonDump]),
             KEEP_STORE,
             CONFIRM_QUORUM,
-            step(Phrase::StepAddAgain, REBUILD.commands).only_if(REBUILD.condition),
+            step(phrase::StepAddAgain, REBUILD.commands).only_if(REBUILD.condition),
         ],
     )
     .explains(&[Kind::Monmap])
-    .with_likely_cause(Phrase::RemovedLikely)
+    .with_likely_cause(phrase::RemovedLikely)
     .severity(Severity::Warning),
     Rule::new(
         Cause::NotAMember,
-        Phrase::NotAMember,
+        phrase::NotAMember,
         Detector::Monitor(detect_non_member),
-        &[step(Phrase::StepMonmap, &[MonDump])],
+        &[step(phrase::StepMonmap, &[MonDump])],
     )
-    .with_likely_cause(Phrase::NotAMemberLikely)
+    .with_likely_cause(phrase::NotAMemberLikely)
     .severity(Severity::Warning),
-    Rule::new(Cause::DiskFull, Phrase::DiskFull, Detector::Messages(&[DiskFull]), &[CHECK_DISK_SPACE, START_MONITOR])
+    Rule::new(Cause::DiskFull, phrase::DiskFull, Detector::Messages(&[DiskFull]), &[CHECK_DISK_SPACE, START_MONITOR])
         .explains(&[Kind::DiskFull])
-        .with_likely_cause(Phrase::DiskFullLikely)
+        .with_likely_cause(phrase::DiskFullLikely)
         .independent(),
     Rule::new(
         Cause::StoreLocked,
-        Phrase::StoreLocked,
+        phrase::StoreLocked,
         Detector::Messages(&[StoreLocked]),
-        &[step(Phrase::StepSecondProcess, &[ProcessState])],
+        &[step(phrase::StepSecondProcess, &[ProcessState])],
     ),
     Rule::new(
         Cause::StorePermissions,
-        Phrase::StoreForbidden,
+        phrase::StoreForbidden,
         Detector::Monitor(|context, monitor| detect_store_error(context, monitor, StoreForbidden)),
-        &[step(Phrase::StepOwner, &[ListStore, DiskSpace]), step(Phrase::StepRestoreOwner, &[RestoreOwner, Start])],
+        &[step(phrase::StepOwner, &[ListStore, DiskSpace]), step(phrase::StepRestoreOwner, &[RestoreOwner, Start])],
     )
-    .with_likely_cause(Phrase::StoreForbiddenLikely)
+    .with_likely_cause(phrase::StoreForbiddenLikely)
     .independent(),
-    Rule::new(Cause::StoreCorrupt, Phrase::StoreCorrupt, Detector::Monitor(detect_corruption), REBUILD_STORE_STEPS)
-        .with_likely_cause(Phrase::StoreCorruptLikely)
+    Rule::new(Cause::StoreCorrupt, phrase::StoreCorrupt, Detector::Monitor(detect_corruption), REBUILD_STORE_STEPS)
+        .with_likely_cause(phrase::StoreCorruptLikely)
         .independent(),
     Rule::new(
         Cause::StoreBackend,
-        Phrase::StoreBackend,
+        phrase::StoreBackend,
         Detector::Messages(&[StoreBackend]),
         &[CHECK_VERSIONS, KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
-    .with_likely_cause(Phrase::StoreBackendLikely),
+    .with_likely_cause(phrase::StoreBackendLikely),
     Rule::new(
         Cause::StoreFsid,
-        Phrase::StoreFsid,
+        phrase::StoreFsid,
         Detector::Messages(&[StoreFsid]),
-        &[step(Phrase::StepStoreFsid, &[])],
+        &[step(phrase::StepStoreFsid, &[])],
     ),
     Rule::new(
         Cause::NoKeyring,
-        Phrase::NoKeyring,
+        phrase::NoKeyring,
         Detector::Messages(&[NoKeyring]),
-        &[step(Phrase::StepKeyringFile, &[ListStore]), START_MONITOR],
+        &[step(phrase::StepKeyringFile, &[ListStore]), START_MONITOR],
     ),
     Rule::new(
         Cause::BadOption,
-        Phrase::BadOption,
+        phrase::BadOption,
         Detector::Messages(&[BadOption]),
-        &[step(Phrase::StepBadOption, &[]), START_MONITOR],
+        &[step(phrase::StepBadOption, &[]), START_MONITOR],
     ),
-    Rule::new(Cause::StoreMissing, Phrase::StoreMissing, Detector::Messages(&[StoreMissing]), REBUILD_STORE_STEPS)
-        .with_likely_cause(Phrase::StoreMissingLikely),
+    Rule::new(Cause::StoreMissing, phrase::StoreMissing, Detector::Messages(&[StoreMissing]), REBUILD_STORE_STEPS)
+        .with_likely_cause(phrase::StoreMissingLikely),
     Rule::new(
         Cause::StoreUnreadable,
-        Phrase::StoreUnreadable,
+        phrase::StoreUnreadable,
         Detector::Monitor(|context, monitor| detect_store_error(context, monitor, StoreUnreadable)),
         REBUILD_STORE_STEPS,
     )
-    .with_likely_cause(Phrase::StoreUnreadableLikely),
+    .with_likely_cause(phrase::StoreUnreadableLikely),
     Rule::new(
         Cause::AddressMissing,
-        Phrase::AddressMissing,
+        phrase::AddressMissing,
         Detector::Monitor(detect_address_missing),
-        &[CHECK_ADDRESSES, step(Phrase::StepRestoreAddress, &[Start])],
+        &[CHECK_ADDRESSES, step(phrase::StepRestoreAddress, &[Start])],
     )
-    .with_likely_cause(Phrase::AddressMissingLikely)
+    .with_likely_cause(phrase::AddressMissingLikely)
     .independent(),
     Rule::new(
         Cause::AddressInUse,
-        Phrase::AddressInUse,
+        phrase::AddressInUse,
         Detector::Messages(&[AddressInUse]),
-        &[step(Phrase::StepListener, &[ListeningPorts]), START_MONITOR],
+        &[step(phrase::StepListener, &[ListeningPorts]), START_MONITOR],
     ),
     Rule::new(
         Cause::BindFailed,
-        Phrase::BindFailed,
+        phrase::BindFailed,
         Detector::Messages(&[BindFailed]),
-        &[CHECK_ADDRESSES, step(Phrase::StepListener, &[ListeningPorts]), START_MONITOR],
+        &[CHECK_ADDRESSES, step(phrase::StepListener, &[ListeningPorts]), START_MONITOR],
     )
-    .with_likely_cause(Phrase::BindFailedLikely),
+    .with_likely_cause(phrase::BindFailedLikely),
     Rule::new(
         Cause::NoAddress,
-        Phrase::NoAddress,
+        phrase::NoAddress,
         Detector::Messages(&[NoAddress]),
-        &[step(Phrase::StepPublicAddress, &[HostAddresses]), START_MONITOR],
+        &[step(phrase::StepPublicAddress, &[HostAddresses]), START_MONITOR],
     ),
     Rule::new(
         Cause::BadMonHost,
-        Phrase::BadMonHost,
+        phrase::BadMonHost,
         Detector::Messages(&[BadMonHost]),
-        &[step(Phrase::StepMonHost, &[]), START_MONITOR],
+        &[step(phrase::StepMonHost, &[]), START_MONITOR],
     ),
-    Rule::new(Cause::UpgradeTooFar, Phrase::UpgradeTooFar, Detector::Messages(&[UpgradeTooFar]), UPGRADE_STEPS)
-        .with_likely_cause(Phrase::UpgradeTooFarLikely),
-    Rule::new(Cause::TooOld, Phrase::TooOld, Detector::Monitor(detect_too_old), UPGRADE_STEPS)
-        .with_likely_cause(Phrase::TooOldLikely),
+    Rule::new(Cause::UpgradeTooFar, phrase::UpgradeTooFar, Detector::Messages(&[UpgradeTooFar]), UPGRADE_STEPS)
+        .with_likely_cause(phrase::UpgradeTooFarLikely),
+    Rule::new(Cause::TooOld, phrase::TooOld, Detector::Monitor(detect_too_old), UPGRADE_STEPS)
+        .with_likely_cause(phrase::TooOldLikely),
     Rule::new(
         Cause::ContainerFailed,
-        Phrase::ContainerFailed,
+        phrase::ContainerFailed,
         Detector::Monitor(detect_container_failure),
-        &[step(Phrase::StepContainer, &[DescribeContainer])],
+        &[step(phrase::StepContainer, &[DescribeContainer])],
     ),
 ];
 
@@ -213,13 +211,13 @@ fn detect_store_error<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, kind
         return Some(detection);
     };
 
-    let detection = detection.with_title(Phrase::StoreError).with("error", describe_error(error)).with_evidence([line]);
+    let detection = detection.with_title(phrase::StoreError).with("error", describe_error(error)).with_evidence([line]);
     Some(match error.class {
         ErrorClass::OpenFileLimit => {
-            detection.with_likely_cause(Phrase::CrashLimits).with_steps(&[CHECK_LIMITS, START_MONITOR])
+            detection.with_likely_cause(phrase::CrashLimits).with_steps(&[CHECK_LIMITS, START_MONITOR])
         }
         ErrorClass::Memory => {
-            detection.with_likely_cause(Phrase::CrashMemory).with_steps(&[CHECK_MEMORY, START_MONITOR])
+            detection.with_likely_cause(phrase::CrashMemory).with_steps(&[CHECK_MEMORY, START_MONITOR])
         }
         _ => detection,
     })
@@ -257,7 +255,7 @@ fn detect_container_failure<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
     let mut evidence = monitor.stop_evidence();
     evidence.retain(|line| line.has_detail(&Detail::ContainerNotStarted));
     let detection = Detection::for_monitor(monitor, Observed, evidence)?;
-    Some(detection.with_title(Phrase::ContainerNotStarted).with_steps(&[DESCRIBE_POD]))
+    Some(detection.with_title(phrase::ContainerNotStarted).with_steps(&[DESCRIBE_POD]))
 }
 
 fn detect_address_missing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

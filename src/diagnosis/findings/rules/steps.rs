@@ -3,9 +3,9 @@
 use monscope_core::text::{LocalizedText, Phrase};
 
 use crate::evidence::logs::Kind;
-use crate::shell::Command;
+use crate::phrase;
 use crate::shell::Command::*;
-use crate::shell::Method;
+use crate::shell::{Command, Method};
 
 /// A troubleshooting instruction, and the shell commands that perform it.
 #[derive(Clone, Copy)]
@@ -69,20 +69,20 @@ impl Step {
     ) -> LocalizedText {
         let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
         let host = match method {
-            Method::Cephadm if replaces_monitor => Phrase::StepAdminHost.into(),
-            Method::Rook if replaces_monitor => Phrase::StepKubectlHost.into(),
+            Method::Cephadm if replaces_monitor => phrase::StepAdminHost.into(),
+            Method::Rook if replaces_monitor => phrase::StepKubectlHost.into(),
             _ => host,
         };
         let phrase = match (self.commands, method) {
-            ([TestMtu], Method::Rook) => Phrase::StepMtuRook,
-            ([JoinWithLocation], Method::Cephadm) => Phrase::StepLocationCephadm,
-            ([JoinWithLocation], Method::Rook | Method::MicroCeph) => Phrase::StepLocationOtherTool,
+            ([TestMtu], Method::Rook) => phrase::StepMtuRook,
+            ([JoinWithLocation], Method::Cephadm) => phrase::StepLocationCephadm,
+            ([JoinWithLocation], Method::Rook | Method::MicroCeph) => phrase::StepLocationOtherTool,
             _ => self.text,
         };
 
         let mut text = phrase.with("host", host).with("mon", mon).with("first", first_monitor);
         for prerequisite in self.prerequisites(method).into_iter().rev() {
-            text = Phrase::ReportSentences.with("first", prerequisite).with("second", text);
+            text = phrase::ReportSentences.with("first", prerequisite).with("second", text);
         }
         text
     }
@@ -94,78 +94,78 @@ impl Step {
 
         let prerequisites: &[(bool, Phrase)] = match method {
             Method::Packages => &[
-                (has_any_command(&[Rebuild, RestoreKey, QuorumKeyChecksum]), Phrase::StepNeedsKeyring),
-                (self.text == Phrase::StepAddAgain, Phrase::StepStretchAdd),
+                (has_any_command(&[Rebuild, RestoreKey, QuorumKeyChecksum]), phrase::StepNeedsKeyring),
+                (self.text == phrase::StepAddAgain, phrase::StepStretchAdd),
             ],
             Method::Cephadm => &[
-                (needs_admin_key && !replaces_monitor, Phrase::StepNeedsAdminHost),
-                (replaces_monitor, Phrase::StepThenCephadm),
-                (replaces_monitor, Phrase::StepStretchReplace),
+                (needs_admin_key && !replaces_monitor, phrase::StepNeedsAdminHost),
+                (replaces_monitor, phrase::StepThenCephadm),
+                (replaces_monitor, phrase::StepStretchReplace),
             ],
             Method::Rook => &[
-                (needs_admin_key, Phrase::StepNeedsToolbox),
-                (has_any_command(&[ListStore, DiskSpace]), Phrase::StepRookPath),
-                (has_any_command(&[Stop]), Phrase::StepRookStop),
-                (has_any_command(&[ResumeOperator]), Phrase::StepRookResume),
-                (replaces_monitor, Phrase::StepThenRook),
+                (needs_admin_key, phrase::StepNeedsToolbox),
+                (has_any_command(&[ListStore, DiskSpace]), phrase::StepRookPath),
+                (has_any_command(&[Stop]), phrase::StepRookStop),
+                (has_any_command(&[ResumeOperator]), phrase::StepRookResume),
+                (replaces_monitor, phrase::StepThenRook),
             ],
             Method::Proxmox => {
-                &[(replaces_monitor, Phrase::StepProxmoxMonHost), (replaces_monitor, Phrase::StepStretchReplace)]
+                &[(replaces_monitor, phrase::StepProxmoxMonHost), (replaces_monitor, phrase::StepStretchReplace)]
             }
-            Method::MicroCeph => &[(has_any_command(&[Rebuild, RestoreKey]), Phrase::StepNoCommand)],
+            Method::MicroCeph => &[(has_any_command(&[Rebuild, RestoreKey]), phrase::StepNoCommand)],
         };
         prerequisites.iter().filter(|(applies, _)| *applies).map(|(_, prerequisite)| *prerequisite).collect()
     }
 }
 
-pub(super) const CHECK_SERVICE: Step = step(Phrase::StepAskAgain, &[ServiceStatus]).unless_output_known();
-pub(super) const DESCRIBE_POD: Step = step(Phrase::StepDescribePod, &[DescribeContainer]);
-pub(super) const READ_JOURNAL: Step = step(Phrase::StepJournal, &[Journal]).unless_output_known();
-pub(super) const READ_HOST_LOGS: Step = step(Phrase::StepHostLogs, &[Journal, KernelLog]);
-pub(super) const TRIAGE: Step = step(Phrase::StepTriage, &[MonStatus]).unless_output_known();
-pub(super) const HEALTH_DETAIL: Step = step(Phrase::StepHealth, &[HealthDetail]).unless_output_known();
-pub(super) const CHECK_MON_HOST: Step = step(Phrase::StepCheckMonHost, &[MonHostConfig]);
-pub(super) const CHECK_VERSIONS: Step = step(Phrase::StepVersions, &[Version, Versions]);
-pub(super) const CHECK_DISK_ERRORS: Step = step(Phrase::StepDiskErrors, &[KernelLog]);
-pub(super) const SEARCH_TRACKER: Step = step(Phrase::StepSearchTracker, &[]);
-pub(super) const READ_LOG: Step = step(Phrase::StepReadLog, &[ReadLog]).unless_output_known();
-pub(super) const QUERY_STATUS: Step = step(Phrase::StepAsk, &[MonStatus]).unless_output_known();
+pub(super) const CHECK_SERVICE: Step = step(phrase::StepAskAgain, &[ServiceStatus]).unless_output_known();
+pub(super) const DESCRIBE_POD: Step = step(phrase::StepDescribePod, &[DescribeContainer]);
+pub(super) const READ_JOURNAL: Step = step(phrase::StepJournal, &[Journal]).unless_output_known();
+pub(super) const READ_HOST_LOGS: Step = step(phrase::StepHostLogs, &[Journal, KernelLog]);
+pub(super) const TRIAGE: Step = step(phrase::StepTriage, &[MonStatus]).unless_output_known();
+pub(super) const HEALTH_DETAIL: Step = step(phrase::StepHealth, &[HealthDetail]).unless_output_known();
+pub(super) const CHECK_MON_HOST: Step = step(phrase::StepCheckMonHost, &[MonHostConfig]);
+pub(super) const CHECK_VERSIONS: Step = step(phrase::StepVersions, &[Version, Versions]);
+pub(super) const CHECK_DISK_ERRORS: Step = step(phrase::StepDiskErrors, &[KernelLog]);
+pub(super) const SEARCH_TRACKER: Step = step(phrase::StepSearchTracker, &[]);
+pub(super) const READ_LOG: Step = step(phrase::StepReadLog, &[ReadLog]).unless_output_known();
+pub(super) const QUERY_STATUS: Step = step(phrase::StepAsk, &[MonStatus]).unless_output_known();
 /// Unlike `QUERY_STATUS`, this is suggested even if the input has an answer, which may be out of date.
-pub(super) const QUERY_AGAIN: Step = step(Phrase::StepAsk, &[MonStatus]);
+pub(super) const QUERY_AGAIN: Step = step(phrase::StepAsk, &[MonStatus]);
 pub(super) const QUERY_PEERS: Step =
-    step(Phrase::StepAskPeers, &[MonStatus]).with_scope(StepScope::Peers).unless_output_known();
-pub(super) const START_MONITOR: Step = step(Phrase::StepStart, &[Start]);
-pub(super) const START_IF_DOWN: Step = step(Phrase::StepStartIfDown, &[Start]);
+    step(phrase::StepAskPeers, &[MonStatus]).with_scope(StepScope::Peers).unless_output_known();
+pub(super) const START_MONITOR: Step = step(phrase::StepStart, &[Start]);
+pub(super) const START_IF_DOWN: Step = step(phrase::StepStartIfDown, &[Start]);
 pub(super) const CHECK_DISK_SPACE: Step =
-    step(Phrase::StepDiskSpace, &[DiskSpace]).only_if(StepCondition::ShortenedIfOutputKnown(Phrase::StepFreeSpace));
-pub(super) const CHECK_LOAD: Step = step(Phrase::StepLoad, &[DiskLatency, MemoryUsage]);
-pub(super) const CHECK_MEMORY: Step = step(Phrase::StepMemory, &[MemoryUsage, KernelLog]);
-pub(super) const CHECK_STORE: Step = step(Phrase::StepStore, &[ListStore, KernelLog]);
-pub(super) const CHECK_CLOCK: Step = step(Phrase::StepClock, &[TimeSyncStatus, TimeSource]);
-pub(super) const TEST_PORTS: Step = step(Phrase::StepPorts, &[TestPorts]);
-pub(super) const TEST_MTU: Step = step(Phrase::StepMtu, &[TestMtu]);
+    step(phrase::StepDiskSpace, &[DiskSpace]).only_if(StepCondition::ShortenedIfOutputKnown(phrase::StepFreeSpace));
+pub(super) const CHECK_LOAD: Step = step(phrase::StepLoad, &[DiskLatency, MemoryUsage]);
+pub(super) const CHECK_MEMORY: Step = step(phrase::StepMemory, &[MemoryUsage, KernelLog]);
+pub(super) const CHECK_STORE: Step = step(phrase::StepStore, &[ListStore, KernelLog]);
+pub(super) const CHECK_CLOCK: Step = step(phrase::StepClock, &[TimeSyncStatus, TimeSource]);
+pub(super) const TEST_PORTS: Step = step(phrase::StepPorts, &[TestPorts]);
+pub(super) const TEST_MTU: Step = step(phrase::StepMtu, &[TestMtu]);
 pub(super) const DUMP_SCORES: Step =
-    step(Phrase::StepScores, &[ConnectionScores]).with_scope(StepScope::LastMonitor).unless_output_known();
-pub(super) const TEST_LINK: Step = step(Phrase::StepLink, &[TestPorts]).with_scope(StepScope::LastMonitor);
-pub(super) const OK_TO_STOP: Step = step(Phrase::StepOkToStop, &[OkToStop]).with_scope(StepScope::LastMonitor);
-pub(super) const REBUILD: Step = step(Phrase::StepRebuild, &[Rebuild]).only_if(StepCondition::WithQuorum);
+    step(phrase::StepScores, &[ConnectionScores]).with_scope(StepScope::LastMonitor).unless_output_known();
+pub(super) const TEST_LINK: Step = step(phrase::StepLink, &[TestPorts]).with_scope(StepScope::LastMonitor);
+pub(super) const OK_TO_STOP: Step = step(phrase::StepOkToStop, &[OkToStop]).with_scope(StepScope::LastMonitor);
+pub(super) const REBUILD: Step = step(phrase::StepRebuild, &[Rebuild]).only_if(StepCondition::WithQuorum);
 pub(super) const CONFIRM_QUORUM: Step =
-    step(Phrase::StepConfirmQuorum, &[ClusterStatus]).only_if(StepCondition::WithQuorum);
-pub(super) const GET_CURRENT_STATUS: Step = step(Phrase::StepCurrentQuorum, &[ClusterStatus]);
-pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]).only_if(StepCondition::WithoutQuorum);
+    step(phrase::StepConfirmQuorum, &[ClusterStatus]).only_if(StepCondition::WithQuorum);
+pub(super) const GET_CURRENT_STATUS: Step = step(phrase::StepCurrentQuorum, &[ClusterStatus]);
+pub(super) const KEEP_STORE: Step = step(phrase::StepKeepStore, &[ClusterStatus]).only_if(StepCondition::WithoutQuorum);
 
 /// The steps that collect the input for a diagnosis.
 pub(crate) const COLLECTION_STEPS: &[Step] =
-    &[step(Phrase::StepCollectStatus, &[MonStatus]), step(Phrase::StepCollectLog, &[ReadLog]), COLLECT_CLUSTER_STATUS];
+    &[step(phrase::StepCollectStatus, &[MonStatus]), step(phrase::StepCollectLog, &[ReadLog]), COLLECT_CLUSTER_STATUS];
 
-pub(crate) const COLLECT_CLUSTER_STATUS: Step = step(Phrase::StepCollectHealth, &[ClusterStatus, HealthDetail]);
+pub(crate) const COLLECT_CLUSTER_STATUS: Step = step(phrase::StepCollectHealth, &[ClusterStatus, HealthDetail]);
 
 /// Returns the first troubleshooting step to suggest for this kind of logged incident.
 pub(crate) const fn step_for_incident(kind: Kind) -> Option<Step> {
     Some(match kind {
         Kind::CrashLoop | Kind::Crash => READ_LOG,
         Kind::Stop | Kind::Lost | Kind::ComesAndGoes | Kind::Freeze => {
-            step(Phrase::StepService, &[ServiceStatus, ReadLog])
+            step(phrase::StepService, &[ServiceStatus, ReadLog])
         }
         Kind::BrokenLink => TEST_LINK,
         Kind::CutOff | Kind::LeftOut | Kind::NoMajority | Kind::Outside | Kind::OtherCluster => QUERY_STATUS,

@@ -11,6 +11,7 @@ use serde::Serialize;
 
 use super::Report;
 use crate::findings::{Cause, Finding, QuorumState};
+use crate::phrase;
 pub use outside::{Outside, Reason};
 pub use runs::Loss;
 pub(crate) use runs::SuggestedRuns;
@@ -63,12 +64,12 @@ pub(crate) fn applicable_guides(report: &Report) -> [Phrase; 3] {
         .any(|finding| matches!(finding.kind, Cause::ClockSkew | Cause::LeaderClockSkew | Cause::ExpiredLeases));
 
     match report.quorum.state {
-        QuorumState::Shown if has_skew => [Phrase::ClinicClockSkew, Phrase::ClinicOutside, Phrase::ClinicAgain],
+        QuorumState::Shown if has_skew => [phrase::ClinicClockSkew, phrase::ClinicOutside, phrase::ClinicAgain],
         QuorumState::Shown if report.shows_no_fault => {
-            [Phrase::ClinicRestart, Phrase::ClinicComesAndGoes, Phrase::ClinicAgain]
+            [phrase::ClinicRestart, phrase::ClinicComesAndGoes, phrase::ClinicAgain]
         }
-        QuorumState::Shown => [Phrase::ClinicOutside, Phrase::ClinicComesAndGoes, Phrase::ClinicAgain],
-        QuorumState::Unstable => [Phrase::ClinicAgain, Phrase::ClinicComesAndGoes, Phrase::ClinicOutside],
-        QuorumState::Lost | QuorumState::Unknown => [Phrase::ClinicTooFew, Phrase::ClinicOutside, Phrase::ClinicAgain],
+        QuorumState::Shown => [phrase::ClinicOutside, phrase::ClinicComesAndGoes, phrase::ClinicAgain],
+        QuorumState::Unstable => [phrase::ClinicAgain, phrase::ClinicComesAndGoes, phrase::ClinicOutside],
+        QuorumState::Lost | QuorumState::Unknown => [phrase::ClinicTooFew, phrase::ClinicOutside, phrase::ClinicAgain],
     }
 }

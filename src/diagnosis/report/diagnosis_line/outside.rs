@@ -2,11 +2,12 @@
 
 use monscope_core::mon::MonId;
 use monscope_core::sim::Starts;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use serde::Serialize;
 
 use super::runs::{Show, build_replay};
 use crate::findings::Cause;
+use crate::phrase;
 use crate::report::{Report, Simulator, start_actions};
 
 /// A monitor that is out of quorum, with the reason and a suggested simulation.
@@ -79,7 +80,7 @@ pub(super) fn list_out_of_quorum(
                 let Some(reason) = Reason::from_cause(finding.kind) else { continue };
                 (reason, finding.sentences(lang))
             }
-            None if is_silent => (Reason::NotRunning, lang.text(Phrase::DiagnosisSilent).to_owned()),
+            None if is_silent => (Reason::NotRunning, lang.text(phrase::DiagnosisSilent).to_owned()),
             None => continue,
         };
 
@@ -93,7 +94,7 @@ pub(super) fn list_out_of_quorum(
 /// Returns a run that watches a running monitor from the beginning, or that starts a stopped one.
 fn suggest_replay(simulator: &Simulator<'_>, mon: MonId, starts: Starts, lang: Lang) -> Show {
     match starts {
-        Starts::Up => Show { at_ms: 0, ..build_replay(simulator, Phrase::DiagnosisWatch, &[mon], &[], lang) },
-        Starts::Down => build_replay(simulator, Phrase::DiagnosisStart, &[mon], &start_actions(&[mon]), lang),
+        Starts::Up => Show { at_ms: 0, ..build_replay(simulator, phrase::DiagnosisWatch, &[mon], &[], lang) },
+        Starts::Down => build_replay(simulator, phrase::DiagnosisStart, &[mon], &start_actions(&[mon]), lang),
     }
 }

@@ -10,6 +10,7 @@ use super::outside::{self, Outside};
 use crate::findings::risk::QuorumRisk;
 use crate::findings::wording::names;
 use crate::findings::{Cause, QuorumState, Severity};
+use crate::phrase;
 use crate::report::{Report, Simulator, kill_actions, restart_actions, start_actions};
 
 const MAX_SIMULATED_FIXES: usize = 3;
@@ -143,7 +144,7 @@ fn simulate_fix(simulator: &Simulator<'_>, monitors: &[MonId], lang: Lang) -> Si
         start: monitors.iter().map(|monitor| simulator.name(*monitor).to_owned()).collect(),
         takes_range_ms: outage.map(|outage| outage.range_ms),
         text: simulator.describe_start(monitors, outage.as_ref()).text(lang),
-        show: build_replay(simulator, Phrase::DiagnosisStart, monitors, &actions, lang),
+        show: build_replay(simulator, phrase::DiagnosisStart, monitors, &actions, lang),
     }
 }
 
@@ -192,9 +193,9 @@ fn simulate_loss(simulator: &Simulator<'_>, monitor: MonId, breaks_quorum: bool,
 
     let text = match (restart_outage, stop_outage) {
         (Some(restart), Some(stop)) => {
-            Phrase::DiagnosisRestart.with("restart", restart.describe_range()).with("stop", stop.describe_range())
+            phrase::DiagnosisRestart.with("restart", restart.describe_range()).with("stop", stop.describe_range())
         }
-        _ => Phrase::DiagnosisRestartFatal.into(),
+        _ => phrase::DiagnosisRestartFatal.into(),
     };
 
     Loss {
@@ -203,6 +204,6 @@ fn simulate_loss(simulator: &Simulator<'_>, monitor: MonId, breaks_quorum: bool,
         restart_range_ms: restart_outage.map(|outage| outage.range_ms),
         stop_range_ms: stop_outage.map(|outage| outage.range_ms),
         text: text.text(lang),
-        show: build_replay(simulator, Phrase::DiagnosisStop, &[monitor], &kill_actions, lang),
+        show: build_replay(simulator, phrase::DiagnosisStop, &[monitor], &kill_actions, lang),
     }
 }

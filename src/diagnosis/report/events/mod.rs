@@ -3,13 +3,14 @@
 mod sentences;
 
 use monscope_core::input::instant::Instant;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::Report;
 use crate::evidence::logs::{Certainty, Episode, Kind, Run, TimeBounds};
 use crate::findings::Options;
 use crate::findings::finding::{Finding, NextStep, Occurrence, render_step};
 use crate::findings::rules::{Confidence, step_for_incident};
+use crate::phrase;
 pub(crate) use sentences::describe;
 
 const MAX_LISTED_EVENTS: usize = 60;
@@ -93,7 +94,7 @@ impl Report {
     pub(super) fn add_anonymous_events(&mut self, log_run: &Run, lang: Lang) {
         let episodes = log_run.grouped_episodes();
         if episodes.len() > 1 {
-            self.notes.push(lang.owned(Phrase::EventsWithheld));
+            self.notes.push(lang.owned(phrase::EventsWithheld));
         }
         if let Some(episode) = episodes.into_iter().next() {
             let text = sentences::describe_elections(log_run).text(lang).trim_end().to_owned();
@@ -114,7 +115,7 @@ impl Report {
         events.truncate(MAX_LISTED_EVENTS);
         events.sort_by_key(|event| (event.start(), event.episode.lines.first()));
 
-        let omitted_note = (omitted_count > 0).then(|| Phrase::EventsOmitted.with("count", omitted_count).text(lang));
+        let omitted_note = (omitted_count > 0).then(|| phrase::EventsOmitted.with("count", omitted_count).text(lang));
         Some(EventList { election_summary: &election_summary.text, events, omitted_note })
     }
 }

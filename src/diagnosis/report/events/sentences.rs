@@ -6,6 +6,7 @@ use monscope_core::text::{LocalizedText, Phrase};
 use crate::evidence::logs::{
     Certainty, Election, ElectionAssessment, Episode, EpisodeDetail, Kind, Reason, Run, State, TimeBounds,
 };
+use crate::phrase;
 
 const SECOND_US: i64 = 1_000_000;
 
@@ -16,8 +17,8 @@ pub(crate) fn describe(log_run: &Run, episode: &Episode) -> LocalizedText {
     }
 
     let repetition_text = match episode.interval_us {
-        Some(interval_us) => Phrase::LogsRepeatedEvery.with("period", format_duration_us(interval_us)),
-        None => Phrase::LogsRepeated.into(),
+        Some(interval_us) => phrase::LogsRepeatedEvery.with("period", format_duration_us(interval_us)),
+        None => phrase::LogsRepeated.into(),
     };
     let first_time = episode.when.from.in_zone(log_run.zone);
     repetition_text.with("latest", latest_text).with("count", u64::from(episode.occurrences)).with("first", first_time)
@@ -34,26 +35,26 @@ fn describe_last_occurrence(log_run: &Run, episode: &Episode) -> LocalizedText {
     match episode.detail {
         None => match episode.kind {
             Kind::Elections => describe_elections(log_run).with("verdict", describe_assessment(log_run)),
-            Kind::Stop if may_be_hung(log_run, episode) => fill_phrase(Phrase::LogsStopOrHang),
+            Kind::Stop if may_be_hung(log_run, episode) => fill_phrase(phrase::LogsStopOrHang),
             _ => fill_phrase(episode_phrase(episode)),
         },
-        Some(EpisodeDetail::Added) => fill_phrase(Phrase::LogsJoined),
-        Some(EpisodeDetail::Removed) => fill_phrase(Phrase::LogsRemoved),
-        Some(EpisodeDetail::StartedAfterRemoval) => fill_phrase(Phrase::LogsNotInMap),
+        Some(EpisodeDetail::Added) => fill_phrase(phrase::LogsJoined),
+        Some(EpisodeDetail::Removed) => fill_phrase(phrase::LogsRemoved),
+        Some(EpisodeDetail::StartedAfterRemoval) => fill_phrase(phrase::LogsNotInMap),
         Some(EpisodeDetail::Command(command)) => fill_phrase(episode_phrase(episode)).with("command", command),
         Some(EpisodeDetail::Skew { ahead_us, has_direction, reference_mon, is_reported_by_ceph }) => {
             let phrase = match (has_direction, ahead_us) {
-                (false, _) => Phrase::LogsClockDiffers,
-                (true, 1..) => Phrase::LogsClockAhead,
-                (true, _) => Phrase::LogsClockBehind,
+                (false, _) => phrase::LogsClockDiffers,
+                (true, 1..) => phrase::LogsClockAhead,
+                (true, _) => phrase::LogsClockBehind,
             };
             let reference_name = match reference_mon {
                 Some(monitor) => log_run.names(&[monitor]),
-                None => Phrase::LogsOtherMonitors.into(),
+                None => phrase::LogsOtherMonitors.into(),
             };
             let skew_text =
                 fill_phrase(phrase).with("span", format_duration_us(ahead_us.abs())).with("other", reference_name);
-            if is_reported_by_ceph { fill_phrase(Phrase::LogsMeasured).with("skew", skew_text) } else { skew_text }
+            if is_reported_by_ceph { fill_phrase(phrase::LogsMeasured).with("skew", skew_text) } else { skew_text }
         }
     }
 }
@@ -66,55 +67,55 @@ fn may_be_hung(log_run: &Run, episode: &Episode) -> bool {
 
 fn episode_phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
     match kind {
-        Kind::Elections => Phrase::LogsElections,
-        Kind::NoMajority if count == 0 => Phrase::LogsQuorumLost,
-        Kind::NoMajority => Phrase::LogsNoMajority,
-        Kind::CrashLoop => Phrase::LogsCrashLoop,
-        Kind::BrokenLink => Phrase::LogsBrokenLink,
-        Kind::CutOff => Phrase::LogsCutOff,
-        Kind::OtherCluster => Phrase::LogsOtherCluster,
-        Kind::Outside => Phrase::LogsOutside,
-        Kind::OutOfMemory => Phrase::LogsOutOfMemory,
-        Kind::LateLease => Phrase::LogsLateLease,
-        Kind::ComesAndGoes => Phrase::LogsComesAndGoes,
-        Kind::LeftOut if count > 1 => Phrase::LogsLeftOutOften,
-        Kind::LeftOut => Phrase::LogsLeftOut,
-        Kind::Stop => Phrase::LogsStop,
-        Kind::Crash => Phrase::LogsCrash,
-        Kind::DiskFull => Phrase::LogsDiskFull,
-        Kind::Shutdown => Phrase::LogsShutdown,
-        Kind::Freeze => Phrase::LogsFreeze,
-        Kind::Lost => Phrase::LogsLost,
-        Kind::SlowStore => Phrase::LogsSlowStore,
-        Kind::ClockSkew => Phrase::LogsClockSkew,
-        Kind::Restart => Phrase::LogsRestart,
-        Kind::Back => Phrase::LogsBack,
-        Kind::QuorumExit => Phrase::LogsQuorumExit,
-        Kind::QuorumEnter => Phrase::LogsQuorumEnter,
-        Kind::Monmap if certainty == Certainty::Unknown => Phrase::LogsMonmapRequested,
-        Kind::Monmap => Phrase::LogsMonmap,
-        Kind::Writes => Phrase::LogsWrites,
+        Kind::Elections => phrase::LogsElections,
+        Kind::NoMajority if count == 0 => phrase::LogsQuorumLost,
+        Kind::NoMajority => phrase::LogsNoMajority,
+        Kind::CrashLoop => phrase::LogsCrashLoop,
+        Kind::BrokenLink => phrase::LogsBrokenLink,
+        Kind::CutOff => phrase::LogsCutOff,
+        Kind::OtherCluster => phrase::LogsOtherCluster,
+        Kind::Outside => phrase::LogsOutside,
+        Kind::OutOfMemory => phrase::LogsOutOfMemory,
+        Kind::LateLease => phrase::LogsLateLease,
+        Kind::ComesAndGoes => phrase::LogsComesAndGoes,
+        Kind::LeftOut if count > 1 => phrase::LogsLeftOutOften,
+        Kind::LeftOut => phrase::LogsLeftOut,
+        Kind::Stop => phrase::LogsStop,
+        Kind::Crash => phrase::LogsCrash,
+        Kind::DiskFull => phrase::LogsDiskFull,
+        Kind::Shutdown => phrase::LogsShutdown,
+        Kind::Freeze => phrase::LogsFreeze,
+        Kind::Lost => phrase::LogsLost,
+        Kind::SlowStore => phrase::LogsSlowStore,
+        Kind::ClockSkew => phrase::LogsClockSkew,
+        Kind::Restart => phrase::LogsRestart,
+        Kind::Back => phrase::LogsBack,
+        Kind::QuorumExit => phrase::LogsQuorumExit,
+        Kind::QuorumEnter => phrase::LogsQuorumEnter,
+        Kind::Monmap if certainty == Certainty::Unknown => phrase::LogsMonmapRequested,
+        Kind::Monmap => phrase::LogsMonmap,
+        Kind::Writes => phrase::LogsWrites,
     }
 }
 
 /// Describes the number of elections and the length of the outages. The caller may fill in the `{verdict}` placeholder.
 pub(super) fn describe_elections(log_run: &Run) -> LocalizedText {
     let ongoing_outage_text =
-        log_run.quorum_lost_at().map(|at| Phrase::LogsOpenOutage.with("at", at.in_zone(log_run.zone)));
+        log_run.quorum_lost_at().map(|at| phrase::LogsOpenOutage.with("at", at.in_zone(log_run.zone)));
     if log_run.elections.is_empty() {
         return match ongoing_outage_text {
-            Some(outage_text) => Phrase::LogsNoneLost.with("outage", outage_text),
-            None => Phrase::LogsNoElection.into(),
+            Some(outage_text) => phrase::LogsNoneLost.with("outage", outage_text),
+            None => phrase::LogsNoElection.into(),
         };
     }
 
     let text = match describe_election_interval(log_run) {
-        Some(interval) => Phrase::LogsRhythm.with("pause", interval),
-        None => Phrase::LogsElections.into(),
+        Some(interval) => phrase::LogsRhythm.with("pause", interval),
+        None => phrase::LogsElections.into(),
     };
     let count_text = match log_run.elections.len() {
-        1 => Phrase::LogsOneElection.into(),
-        count => Phrase::LogsSomeElections.with("count", count as u64),
+        1 => phrase::LogsOneElection.into(),
+        count => phrase::LogsSomeElections.with("count", count as u64),
     };
     let TimeBounds { from, to } = log_run.period();
     let outage_text = ongoing_outage_text.unwrap_or_else(|| describe_past_outages(log_run));
@@ -123,11 +124,11 @@ pub(super) fn describe_elections(log_run: &Run) -> LocalizedText {
 
 fn describe_past_outages(log_run: &Run) -> LocalizedText {
     match log_run.outage_ms() {
-        0 if log_run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
-        0 if !log_run.outages.is_empty() => Phrase::LogsOutage.with("span", Phrase::LogsUnderOneSecond),
-        0 => Phrase::LogsNoOutage.into(),
+        0 if log_run.elections.iter().any(|election| election.won_at.is_none()) => phrase::LogsOutageUnknown.into(),
+        0 if !log_run.outages.is_empty() => phrase::LogsOutage.with("span", phrase::LogsUnderOneSecond),
+        0 => phrase::LogsNoOutage.into(),
         ms if may_underestimate_outage(log_run) => {
-            Phrase::LogsOutageAtLeast.with("span", format_duration_us(ms as i64 * 1_000))
+            phrase::LogsOutageAtLeast.with("span", format_duration_us(ms as i64 * 1_000))
         }
         ms => describe_outage(log_run, ms as i64 * 1_000),
     }
@@ -148,12 +149,12 @@ fn may_underestimate_outage(log_run: &Run) -> bool {
 
 fn describe_assessment(log_run: &Run) -> LocalizedText {
     match log_run.assess_elections() {
-        ElectionAssessment::Abnormal => Phrase::LogsNotNormal.into(),
-        ElectionAssessment::OtherFault => Phrase::LogsFaults.into(),
-        ElectionAssessment::Unexplained => Phrase::LogsMaybeNormal.into(),
-        ElectionAssessment::Maintenance { absent_mons } if absent_mons.is_empty() => Phrase::LogsNormal.into(),
+        ElectionAssessment::Abnormal => phrase::LogsNotNormal.into(),
+        ElectionAssessment::OtherFault => phrase::LogsFaults.into(),
+        ElectionAssessment::Unexplained => phrase::LogsMaybeNormal.into(),
+        ElectionAssessment::Maintenance { absent_mons } if absent_mons.is_empty() => phrase::LogsNormal.into(),
         ElectionAssessment::Maintenance { absent_mons } => {
-            Phrase::LogsStillOut.with("mons", log_run.names(&absent_mons))
+            phrase::LogsStillOut.with("mons", log_run.names(&absent_mons))
         }
     }
 }
@@ -163,9 +164,9 @@ fn describe_assessment(log_run: &Run) -> LocalizedText {
 fn describe_outage(log_run: &Run, total_us: i64) -> LocalizedText {
     let before_logs_us = log_run.from.zip(log_run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
     if before_logs_us <= 0 || before_logs_us >= total_us {
-        return Phrase::LogsOutage.with("span", format_duration_us(total_us));
+        return phrase::LogsOutage.with("span", format_duration_us(total_us));
     }
-    Phrase::LogsOutageAndBefore
+    phrase::LogsOutageAndBefore
         .with("span", format_duration_us(total_us - before_logs_us))
         .with("before", format_duration_us(before_logs_us))
 }
@@ -185,7 +186,7 @@ fn describe_election_interval(log_run: &Run) -> Option<LocalizedText> {
     if shortest == longest {
         return Some(Phrase::verbatim("{to}").with("to", longest));
     }
-    Some(Phrase::LogsTo.with("from", shortest).with("to", longest))
+    Some(phrase::LogsTo.with("from", shortest).with("to", longest))
 }
 
 /// Formats a duration: `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h` or `2 days`.
@@ -195,12 +196,12 @@ fn format_duration_us(micros: i64) -> LocalizedText {
     let seconds = if micros < 10 * SECOND_US { micros / SECOND_US } else { (micros + SECOND_US / 2) / SECOND_US };
 
     let (unit, amount) = match seconds {
-        0 if micros < 100_000 => (Phrase::Millis, (micros / 1_000).to_string()),
-        0..=9 => (Phrase::Seconds, format!("{}.{}", seconds, micros % SECOND_US / 100_000)),
-        10..=119 => (Phrase::Seconds, seconds.to_string()),
-        120..=7_199 => (Phrase::ReportMinutes, (seconds / 60).to_string()),
-        7_200..=172_799 => (Phrase::ReportHours, (seconds / 3_600).to_string()),
-        _ => (Phrase::ReportDays, (seconds / 86_400).to_string()),
+        0 if micros < 100_000 => (phrase::Millis, (micros / 1_000).to_string()),
+        0..=9 => (phrase::Seconds, format!("{}.{}", seconds, micros % SECOND_US / 100_000)),
+        10..=119 => (phrase::Seconds, seconds.to_string()),
+        120..=7_199 => (phrase::ReportMinutes, (seconds / 60).to_string()),
+        7_200..=172_799 => (phrase::ReportHours, (seconds / 3_600).to_string()),
+        _ => (phrase::ReportDays, (seconds / 86_400).to_string()),
     };
     unit.with("n", amount)
 }
@@ -210,7 +211,7 @@ pub(super) fn format_time_range(time_range: TimeBounds, zone: i64) -> LocalizedT
     let from = time_range.from.in_zone(zone);
     let to = time_range.to.in_zone(zone);
     if from == to {
-        return Phrase::LogsAt.with("at", from);
+        return phrase::LogsAt.with("at", from);
     }
 
     // Print the zone only once, and likewise the date if it is the same.
@@ -222,5 +223,5 @@ pub(super) fn format_time_range(time_range: TimeBounds, zone: i64) -> LocalizedT
         Some((date, time_and_zone)) if from.starts_with(date) => time_and_zone,
         _ => &to,
     };
-    Phrase::LogsBetween.with("from", from).with("to", to)
+    phrase::LogsBetween.with("from", from).with("to", to)
 }

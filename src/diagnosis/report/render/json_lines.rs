@@ -1,11 +1,12 @@
 //! Renders the JSON lines of `monscope run --log`. The fields are documented in `docs/logs.md`.
 
 use monscope_core::input::instant::Instant;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use serde::Serialize;
 
 use crate::evidence::logs::{Election, Kind, Outage, Run};
 use crate::findings::{Cause, Confidence, Finding, NextStep, Options};
+use crate::phrase;
 use crate::report::Report;
 use crate::report::events::{Event, timeline_monitor_names};
 
@@ -136,7 +137,7 @@ fn merge_finding(line: &mut LogFinding, finding: &Finding, lang: Lang) {
 }
 
 fn join_sentences(first: &str, second: &str, lang: Lang) -> String {
-    Phrase::ReportSentences.with("first", first).with("second", second).text(lang)
+    phrase::ReportSentences.with("first", first).with("second", second).text(lang)
 }
 
 /// Returns whether `finding` may be merged into the line of an event of `kind`. Events that are only symptoms of a

@@ -1,9 +1,10 @@
 //! Renders a report as Markdown. Text from the input is escaped or fenced, so that it cannot add markup.
 
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::{format_quote, labeled_facts};
 use crate::findings::{Finding, NextStep};
+use crate::phrase;
 use crate::report::Report;
 
 impl Report {
@@ -27,7 +28,7 @@ fn render(report: &Report, lang: Lang) -> String {
 
     let monitors = report.shown_monitors();
     if !monitors.is_empty() {
-        blocks.push(heading(lang.text(Phrase::ReportMonitors)));
+        blocks.push(heading(lang.text(phrase::ReportMonitors)));
         blocks.push(bullet_list(monitors.iter().map(|monitor| format!("{}: {}", monitor.label, monitor.text))));
     }
 
@@ -35,12 +36,12 @@ fn render(report: &Report, lang: Lang) -> String {
         let mut items = vec![event_list.election_summary.to_owned()];
         items.extend(event_list.events.iter().map(|event| event.text.clone()));
         items.extend(event_list.omitted_note);
-        blocks.push(heading(lang.text(Phrase::CaseEvents)));
+        blocks.push(heading(lang.text(phrase::CaseEvents)));
         blocks.push(bullet_list(items.into_iter()));
     }
 
     if !report.predictions.is_empty() {
-        blocks.push(heading(lang.text(Phrase::CaseSimulations)));
+        blocks.push(heading(lang.text(phrase::CaseSimulations)));
         blocks.extend(report.predictions.iter().map(|prediction| escape_prose(&prediction.text)));
     }
 
@@ -52,7 +53,7 @@ fn render(report: &Report, lang: Lang) -> String {
 fn summary_blocks(report: &Report, lang: Lang) -> Vec<String> {
     let mut blocks = vec![format!("**{}**", escape_prose(&report.quorum.text))];
     if report.shows_no_fault {
-        blocks.push(format!("[{}]({})", lang.text(Phrase::ClinicRestart), lang.text(Phrase::ReportRestartGuide)));
+        blocks.push(format!("[{}]({})", lang.text(phrase::ClinicRestart), lang.text(phrase::ReportRestartGuide)));
     }
 
     let titles = match &report.findings[..] {

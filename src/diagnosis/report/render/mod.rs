@@ -4,11 +4,12 @@ mod json_lines;
 mod markdown;
 pub mod text;
 
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::Report;
 use super::events::EventList;
 use crate::findings::{Finding, MonitorStatus, QuorumState, Quote};
+use crate::phrase;
 
 impl Report {
     /// Returns whether findings should precede the quorum verdict, because the verdict is uninformative.
@@ -32,9 +33,9 @@ impl Report {
 /// Returns a finding's likely cause, time and confidence as (label, text) pairs.
 fn labeled_facts(finding: &Finding, lang: Lang) -> impl Iterator<Item = (&'static str, &str)> {
     let facts = [
-        (Phrase::ReportLikely, finding.likely.as_deref()),
-        (Phrase::ReportWhen, finding.when.as_ref().map(|when| when.text.as_str())),
-        (Phrase::ReportConfidence, Some(finding.confidence.label(lang))),
+        (phrase::ReportLikely, finding.likely.as_deref()),
+        (phrase::ReportWhen, finding.when.as_ref().map(|when| when.text.as_str())),
+        (phrase::ReportConfidence, Some(finding.confidence.label(lang))),
     ];
     facts.into_iter().filter_map(move |(label, text)| Some((lang.text(label), text?)))
 }

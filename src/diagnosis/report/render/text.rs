@@ -1,9 +1,10 @@
 //! A report as lines of text. The CLI adds colors, and wraps the lines to the terminal.
 
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::{format_quote, labeled_facts};
 use crate::findings::{Finding, MonitorStatus, NextStep, Quote, Severity};
+use crate::phrase;
 use crate::report::Report;
 
 const INDENT: usize = 2;
@@ -36,10 +37,10 @@ impl Report {
     pub fn text_lines(&self, lang: Lang) -> Vec<ReportLine> {
         let mut sections = verdict_and_finding_sections(self, lang);
         sections.extend([
-            with_label(lang.text(Phrase::ReportNext), step_lines(&self.next)),
-            with_heading(lang.text(Phrase::ReportMonitors), monitor_lines(self)),
-            with_heading(lang.text(Phrase::CaseEvents), event_lines(self, lang)),
-            with_heading(lang.text(Phrase::CaseSimulations), prediction_lines(self)),
+            with_label(lang.text(phrase::ReportNext), step_lines(&self.next)),
+            with_heading(lang.text(phrase::ReportMonitors), monitor_lines(self)),
+            with_heading(lang.text(phrase::CaseEvents), event_lines(self, lang)),
+            with_heading(lang.text(phrase::CaseSimulations), prediction_lines(self)),
             self.notes.iter().map(|note| note_line(note, lang)).collect(),
         ]);
 
@@ -51,8 +52,8 @@ impl Report {
 fn verdict_and_finding_sections(report: &Report, lang: Lang) -> Vec<Vec<ReportLine>> {
     let mut verdict_lines = vec![report_line(0, LineRole::Heading, &report.quorum.text)];
     if report.shows_no_fault {
-        let link = report_line(DETAIL_MARGIN, LineRole::Command, lang.text(Phrase::ReportRestartGuide));
-        verdict_lines.extend(with_label(lang.text(Phrase::ReportSeeAlso), [link]));
+        let link = report_line(DETAIL_MARGIN, LineRole::Command, lang.text(phrase::ReportRestartGuide));
+        verdict_lines.extend(with_label(lang.text(phrase::ReportSeeAlso), [link]));
     }
 
     let titles: Vec<_> = report.findings.iter().map(|finding| title_line(finding, lang)).collect();
@@ -88,13 +89,13 @@ fn detail_lines(finding: &Finding, lang: Lang) -> Vec<ReportLine> {
     let quotes =
         finding.evidence.iter().map(|quote| report_line(DETAIL_MARGIN, LineRole::Quote, format_quote(quote, lang)));
 
-    let mut lines = with_label(lang.text(Phrase::ReportEvidence), quotes);
+    let mut lines = with_label(lang.text(phrase::ReportEvidence), quotes);
     for (label, text) in labeled_facts(finding, lang) {
         lines.push(labeled_line(label, DETAIL_MARGIN, text));
     }
-    lines.extend(with_label(lang.text(Phrase::ReportNext), step_lines(&finding.next)));
+    lines.extend(with_label(lang.text(phrase::ReportNext), step_lines(&finding.next)));
     if let Some(learn_more) = &finding.learn_more {
-        lines.push(labeled_line(lang.text(Phrase::ReportSeeAlso), DETAIL_MARGIN, learn_more.text(lang)));
+        lines.push(labeled_line(lang.text(phrase::ReportSeeAlso), DETAIL_MARGIN, learn_more.text(lang)));
     }
     lines
 }

@@ -6,6 +6,7 @@ use monscope_view::source::QuotedLine;
 use monscope_view::stage::provenance::EvidenceLevel;
 
 use crate::evidence::logs::{Certainty, Election, Kind, Line, Reason, Run, TimeBounds};
+use crate::phrase;
 use crate::report::events::describe;
 
 impl From<Certainty> for EvidenceLevel {
@@ -133,17 +134,17 @@ fn is_caused_by(election: &Election, (kind, mons, time_range): Incident<'_>) -> 
 
 const fn reason_phrase(reason: Reason) -> Phrase {
     match reason {
-        Reason::Restart => Phrase::ReasonRestart,
-        Reason::Lease => Phrase::ReasonLease,
-        Reason::PeonLost => Phrase::ReasonPeonLost,
-        Reason::SlowStore => Phrase::ReasonSlowStore,
-        Reason::AcceptTimeout => Phrase::ReasonAccept,
-        Reason::CollectTimeout => Phrase::ReasonCollect,
-        Reason::Outsider => Phrase::ReasonOutsider,
-        Reason::QuorumExit => Phrase::ReasonExit,
-        Reason::QuorumEnter => Phrase::ReasonEnter,
-        Reason::Monmap => Phrase::ReasonMonmap,
-        Reason::Unknown => Phrase::ReasonUnknown,
+        Reason::Restart => phrase::ReasonRestart,
+        Reason::Lease => phrase::ReasonLease,
+        Reason::PeonLost => phrase::ReasonPeonLost,
+        Reason::SlowStore => phrase::ReasonSlowStore,
+        Reason::AcceptTimeout => phrase::ReasonAccept,
+        Reason::CollectTimeout => phrase::ReasonCollect,
+        Reason::Outsider => phrase::ReasonOutsider,
+        Reason::QuorumExit => phrase::ReasonExit,
+        Reason::QuorumEnter => phrase::ReasonEnter,
+        Reason::Monmap => phrase::ReasonMonmap,
+        Reason::Unknown => phrase::ReasonUnknown,
     }
 }
 
@@ -203,7 +204,7 @@ struct Description {
 }
 
 fn describe_call(log_run: &Run, election: &Election, lang: Lang) -> Description {
-    let text = Phrase::RecordedCalled
+    let text = phrase::RecordedCalled
         .with("mons", log_run.names(&election.called_by))
         .with("reason", reason_phrase(election.reason))
         .text(lang);
@@ -219,13 +220,13 @@ fn describe_call(log_run: &Run, election: &Election, lang: Lang) -> Description 
 
 fn describe_victory(log_run: &Run, election: &Election, lang: Lang) -> Description {
     let Some(winner) = election.won_by else {
-        let text = lang.text(Phrase::RecordedNotWon).to_owned();
+        let text = lang.text(phrase::RecordedNotWon).to_owned();
         return Description { text, certainty: EvidenceLevel::Observed, line_indices: Vec::new() };
     };
 
     let peons: Vec<usize> = election.quorum.iter().flatten().copied().filter(|mon| *mon != winner).collect();
-    let peon_names = if peons.is_empty() { Phrase::RecordedNobody.into() } else { log_run.names(&peons) };
-    let phrase = if election.epoch.is_some() { Phrase::RecordedWonIn } else { Phrase::RecordedWon };
+    let peon_names = if peons.is_empty() { phrase::RecordedNobody.into() } else { log_run.names(&peons) };
+    let phrase = if election.epoch.is_some() { phrase::RecordedWonIn } else { phrase::RecordedWon };
     let text = phrase
         .with("mons", log_run.names(&[winner]))
         .with("epoch", election.epoch.unwrap_or_default().to_string())
@@ -245,7 +246,7 @@ fn describe_incident(log_run: &Run, index: usize, lang: Lang) -> Description {
 
     let mut text = describe(log_run, &episode);
     if episode.line_count > MAX_QUOTED_LINES {
-        text = Phrase::CaseSomeLines
+        text = phrase::CaseSomeLines
             .with("event", text)
             .with("count", MAX_QUOTED_LINES as u64)
             .with("total", episode.line_count as u64);

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use js_sys::{Array, Uint8Array};
-use monscope_core::text::{Line, Phrase};
+use monscope_core::text::Line;
 use monscope_view::share::Opening;
 use monscope_view::wording::caption::scenario_name;
 use wasm_bindgen::JsCast;
@@ -13,6 +13,7 @@ use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
 use super::file;
 use crate::browser::scripts;
 use crate::dialogs::share;
+use crate::phrase;
 use crate::protocol::{Drawing, Job, Response};
 use crate::stage::canvas::{measure_text_scale, read_palette};
 use crate::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
@@ -59,9 +60,9 @@ pub(super) async fn save(run: &RunHandle, ui: &UiHandle, format: Format, page_ro
             warning.take()
         }
         Some(Response::Failed(reason)) => {
-            Some(error_notice(Phrase::ExportNotDrawn.with("reason", reason).text(ui.lang)))
+            Some(error_notice(phrase::ExportNotDrawn.with("reason", reason).text(ui.lang)))
         }
-        _ => Some(error_notice(ui.lang.owned(Phrase::ExportNoWorker))),
+        _ => Some(error_notice(ui.lang.owned(phrase::ExportNoWorker))),
     };
     ui.dispatch(Change::Notice(notice));
     Some(())

@@ -2,12 +2,12 @@
 
 use futures::future::join_all;
 use monscope_core::lesson::{LessonPath, pack_course};
-use monscope_core::text::{Lang, LocalizedText, Phrase};
+use monscope_core::text::{Lang, LocalizedText};
 use monscope_view::share::file_errors;
 
 use super::file;
 use crate::browser::{FetchError, fetch_latest, scripts};
-use crate::story;
+use crate::{phrase, story};
 
 pub(super) struct Course {
     /// The lessons as Learn lists them.
@@ -61,7 +61,7 @@ impl Course {
         let mut errors = Vec::new();
         for LessonFile { path, text } in self.files.iter().filter(|file| is_selected(&file.path)) {
             for error in file_errors(text) {
-                errors.push(Phrase::DocAt.with("place", path.url()).with("what", error.text(lang)));
+                errors.push(phrase::DocAt.with("place", path.url()).with("what", error.text(lang)));
             }
             // Each lesson is simulated, so let the page respond in between.
             file::sleep(0).await;
@@ -74,7 +74,7 @@ impl Course {
         if self.missing_urls.is_empty() {
             return None;
         }
-        Some(Phrase::ExportWebPageUntranslated.with("files", self.missing_urls.join(", ")))
+        Some(phrase::ExportWebPageUntranslated.with("files", self.missing_urls.join(", ")))
     }
 
     pub(super) fn to_script(&self) -> String {

@@ -1,6 +1,6 @@
 //! Keeps a scenario with errors from being shared, embedded or exported.
 
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::editor::Draft;
 use monscope_view::share::ExportError;
 use monscope_view::wording::caption::scenario_name;
@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::file;
 use crate::dialogs::share;
+use crate::phrase;
 use crate::state::{Change, PageHandle, View, use_page};
 use crate::widgets::{Modal, with_code};
 
@@ -41,18 +42,18 @@ pub(crate) fn ExportGuard(props: &GuardProps) -> Html {
     });
 
     html! {
-        <Modal title={lang.text(Phrase::EditorExportRefused)} is_sticky=false>
+        <Modal title={lang.text(phrase::EditorExportRefused)} is_sticky=false>
             <div class="paste">
-                <p>{ lang.text(Phrase::EditorExportAdvice) }</p>
-                <ul class="export-errors" aria-label={lang.text(Phrase::EditorProblems)}>{ for items }</ul>
+                <p>{ lang.text(phrase::EditorExportAdvice) }</p>
+                <ul class="export-errors" aria-label={lang.text(phrase::EditorProblems)}>{ for items }</ul>
                 <div class="row">
                     <span class="grow"></span>
                     if page.is_editing() {
                         <button type="button" class="line" onclick={on_save}>
-                            { lang.text(Phrase::EditorSaveText) }</button>
+                            { lang.text(phrase::EditorSaveText) }</button>
                     }
                     if page.parts.has_all() {
-                        <button type="button" class="solid" onclick={on_edit}>{ lang.text(Phrase::EditorEdit) }</button>
+                        <button type="button" class="solid" onclick={on_edit}>{ lang.text(phrase::EditorEdit) }</button>
                     }
                 </div>
             </div>
@@ -87,7 +88,7 @@ fn render_error(error: &ExportError, lang: Lang) -> Html {
     html! {
         <li>
             if let Some(line) = error.line {
-                <strong>{ Phrase::EditorLine.with("line", u64::from(line)).text(lang) }</strong>{ " " }
+                <strong>{ phrase::EditorLine.with("line", u64::from(line)).text(lang) }</strong>{ " " }
             }
             { with_code(&error.message.text(lang)) }
         </li>
@@ -101,6 +102,6 @@ fn save_text(page: &PageHandle) {
 
     page.dispatch(Change::CloseDialog);
     if !file::save_text(text, "text/plain", &format!("{file_stem}.txt")) {
-        page.notify(true, page.lang.plain(Phrase::ExportFailed));
+        page.notify(true, page.lang.plain(phrase::ExportFailed));
     }
 }

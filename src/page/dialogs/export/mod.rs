@@ -20,6 +20,7 @@ use yew::prelude::*;
 
 use crate::browser::{prefers_reduced_motion, write_to_clipboard};
 use crate::dialogs::share;
+use crate::phrase;
 use crate::sequence::current_sequence;
 use crate::stage::canvas::{measure_text_scale, rasterize, read_palette};
 use crate::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
@@ -43,15 +44,15 @@ enum ExportAction {
 }
 
 const EXPORTS: [(ExportAction, Phrase); 9] = [
-    (ExportAction::Svg, Phrase::ExportSvg),
-    (ExportAction::Png, Phrase::ExportPng),
-    (ExportAction::SequenceDiagram, Phrase::SequenceExport),
-    (ExportAction::Animation, Phrase::ExportMoving),
-    (ExportAction::Slides, Phrase::ExportSteps),
-    (ExportAction::Scenario, Phrase::ExportScenario),
-    (ExportAction::Trace, Phrase::ExportTrace),
-    (ExportAction::CopyScenario, Phrase::ExportCopyScenario),
-    (ExportAction::CopyTrace, Phrase::ExportCopyTrace),
+    (ExportAction::Svg, phrase::ExportSvg),
+    (ExportAction::Png, phrase::ExportPng),
+    (ExportAction::SequenceDiagram, phrase::SequenceExport),
+    (ExportAction::Animation, phrase::ExportMoving),
+    (ExportAction::Slides, phrase::ExportSteps),
+    (ExportAction::Scenario, phrase::ExportScenario),
+    (ExportAction::Trace, phrase::ExportTrace),
+    (ExportAction::CopyScenario, phrase::ExportCopyScenario),
+    (ExportAction::CopyTrace, phrase::ExportCopyTrace),
 ];
 
 /// The message to show after an export: optional on success, and required on failure.
@@ -106,12 +107,12 @@ async fn export(run: &RunHandle, ui: &UiHandle, action: ExportAction, page_root:
         ExportAction::Png => {
             let (picture, palette) = current_picture(run, ui, page_root);
             let canvas =
-                rasterize(&picture.shapes, picture.size, &palette, PNG_PIXEL_RATIO).ok_or(Phrase::ExportFailed)?;
+                rasterize(&picture.shapes, picture.size, &palette, PNG_PIXEL_RATIO).ok_or(phrase::ExportFailed)?;
             download_result(file::save_canvas(&canvas, &file_name("png")).await)
         }
         ExportAction::SequenceDiagram => save_sequence_diagram(run, ui, page_root),
         ExportAction::Animation | ExportAction::Slides => {
-            notify(ui, Phrase::ExportDrawing, false);
+            notify(ui, phrase::ExportDrawing, false);
             let format = if action == ExportAction::Animation { Format::Animation } else { Format::Slides };
             download_result(animation::save(run, ui, format, page_root).await.is_some())
         }
@@ -122,25 +123,25 @@ async fn export(run: &RunHandle, ui: &UiHandle, action: ExportAction, page_root:
         }
         ExportAction::CopyScenario => {
             let is_copied = write_to_clipboard(&share::shared(&page, Opening::FirstStep).text).await;
-            if is_copied { Ok(Some(Phrase::ExportCopied)) } else { Err(Phrase::ExportFailed) }
+            if is_copied { Ok(Some(phrase::ExportCopied)) } else { Err(phrase::ExportFailed) }
         }
         // Ignore the request if a trace export is already running.
         ExportAction::Trace | ExportAction::CopyTrace if run.export_progress().is_some() => Ok(None),
         ExportAction::Trace => trace_result(trace::save(run, &file_name("jsonl")).await, None),
-        ExportAction::CopyTrace => trace_result(trace::copy(run).await, Some(Phrase::ExportCopied)),
+        ExportAction::CopyTrace => trace_result(trace::copy(run).await, Some(phrase::ExportCopied)),
     }
 }
 
 const fn download_result(is_started: bool) -> ExportResult {
-    if is_started { Ok(None) } else { Err(Phrase::ExportFailed) }
+    if is_started { Ok(None) } else { Err(phrase::ExportFailed) }
 }
 
 const fn trace_result(outcome: ExportOutcome, success_message: Option<Phrase>) -> ExportResult {
     match outcome {
         ExportOutcome::Done => Ok(success_message),
-        ExportOutcome::Canceled => Ok(Some(Phrase::ExportStopped)),
-        ExportOutcome::TimedOut => Err(Phrase::ExportTooLong),
-        ExportOutcome::Failed => Err(Phrase::ExportFailed),
+        ExportOutcome::Canceled => Ok(Some(phrase::ExportStopped)),
+        ExportOutcome::TimedOut => Err(phrase::ExportTooLong),
+        ExportOutcome::Failed => Err(phrase::ExportFailed),
     }
 }
 
@@ -150,7 +151,7 @@ const SEQUENCE_DIAGRAM_WIDTH_PX: f32 = 700.0;
 fn save_sequence_diagram(run: &RunHandle, ui: &UiHandle, page_root: &Element) -> ExportResult {
     let sequence = current_sequence(run);
     if sequence.is_empty() {
-        return Err(Phrase::SequenceEmpty);
+        return Err(phrase::SequenceEmpty);
     }
 
     let lang = ui.lang;

@@ -1,6 +1,6 @@
 //! The print layout: a handout that shows the run at the current playback position.
 
-use monscope_core::text::{Lang, Phrase, escape_xml};
+use monscope_core::text::{Lang, escape_xml};
 use monscope_view::export::image::{ImageOptions, Window};
 use web_sys::Element;
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use crate::dialogs::share;
 use crate::stage::canvas::{measure_text_scale, read_palette};
 use crate::stage::prose;
 use crate::state::{PageHandle, use_page};
-use crate::story;
+use crate::{phrase, story};
 
 /// Each layout as (CSS class, image width, cluster view height), in pixels. All are rendered, and the style sheet shows
 /// the one that matches the paper's orientation and the column's width.
@@ -53,7 +53,7 @@ fn sheet_markup(page: &PageHandle, element: &Element, standalone: bool) -> Strin
 }
 
 fn link_markup(url: &str, lang: Lang) -> String {
-    let warning = if share::is_local_url(url) { lang.text(Phrase::ShareLocal) } else { "" };
+    let warning = if share::is_local_url(url) { lang.text(phrase::ShareLocal) } else { "" };
     format!(r#"<p><a href="{0}">{0}</a> <small>{1}</small></p>"#, escape_xml(url), escape_xml(warning))
 }
 

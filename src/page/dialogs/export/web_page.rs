@@ -3,7 +3,7 @@
 use js_sys::encode_uri_component;
 use monscope_core::lesson::LessonPath;
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::text::{Lang, LocalizedText, Phrase, escape_xml};
+use monscope_core::text::{Lang, LocalizedText, escape_xml};
 use monscope_view::page_url::PageUrl;
 use monscope_view::share::{Opening, Shared};
 use monscope_view::wording::caption::{scenario_name, title};
@@ -18,7 +18,7 @@ use crate::browser::{fetch_latest, site};
 use crate::dialogs::share;
 use crate::navigation::current_mode;
 use crate::state::{Change, Notice, PageHandle, View};
-use crate::story;
+use crate::{phrase, story};
 
 const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; \
     style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
@@ -27,7 +27,7 @@ const SCENARIO_FILE: &str = "scenario.txt";
 
 /// Renders the button for the Export dialog.
 pub(super) fn button(page: &PageHandle) -> Html {
-    let label = page.lang.text(if site::IS_PACKED { Phrase::ExportWebPage } else { Phrase::ExportWebPageDebug });
+    let label = page.lang.text(if site::IS_PACKED { phrase::ExportWebPage } else { phrase::ExportWebPageDebug });
     let onclick = page.callback(|page, _| save_web_page(page));
     html! {
         if share::can_share(page) {
@@ -58,7 +58,7 @@ pub(crate) fn save_web_page(page: &PageHandle) {
 
     page.dispatch(Change::CloseMenu);
     page.dispatch(Change::CloseDialog);
-    page.notify(false, page.lang.plain(Phrase::ExportWebPageBusy));
+    page.notify(false, page.lang.plain(phrase::ExportWebPageBusy));
     spawn_local(download(page.clone(), content, story::current_lesson(page)));
 }
 
@@ -77,11 +77,11 @@ async fn download(page: PageHandle, mut content: Content, open_lesson: Option<Le
     let name = format!("{}.html", content.file_stem);
     let is_started = file::save_text(html, "text/html", &name);
     if is_started {
-        let sentences = [Phrase::ExportSaved.with("name", name)].into_iter().chain(content.omissions);
+        let sentences = [phrase::ExportSaved.with("name", name)].into_iter().chain(content.omissions);
         let lines = sentences.map(|sentence| sentence.line(lang)).collect();
         page.dispatch(Change::Notice(Some(Notice { is_error: false, lines })));
     } else {
-        page.notify(true, lang.plain(Phrase::ExportFailed));
+        page.notify(true, lang.plain(phrase::ExportFailed));
     }
 }
 
@@ -155,7 +155,7 @@ async fn build(
     open_lesson: Option<&LessonPath>,
     lang: Lang,
 ) -> Result<String, Vec<LocalizedText>> {
-    let explain_failure = |error: String| vec![Phrase::ExportWebPageFailed.with("error", error)];
+    let explain_failure = |error: String| vec![phrase::ExportWebPageFailed.with("error", error)];
     let course = Course::fetch(open_lesson, lang).await.map_err(explain_failure)?;
     content.omissions.extend(course.omission());
 
@@ -167,7 +167,7 @@ async fn build(
     let errors = course.errors(is_handed_out, lang).await;
     if !errors.is_empty() {
         let listed_errors = errors.into_iter().take(MAX_LISTED_ERRORS);
-        return Err([Phrase::ExportWebPageErrors.into()].into_iter().chain(listed_errors).collect());
+        return Err([phrase::ExportWebPageErrors.into()].into_iter().chain(listed_errors).collect());
     }
 
     // A lesson of the course keeps its path, and so its translations and its place in the course.
@@ -200,8 +200,8 @@ async fn render(
         start = escape_xml(start.to_fragment(None).trim_start_matches('#')),
         scenario = String::from(encode_uri_component(scenario)),
         loader = loader,
-        about = lang.text(Phrase::ExportWebPageAbout),
-        licenses_label = lang.text(Phrase::ExportWebPageLicenses),
+        about = lang.text(phrase::ExportWebPageAbout),
+        licenses_label = lang.text(phrase::ExportWebPageLicenses),
         licenses = Vec::from_iter(licenses.lines().map(escape_xml)).join("\n"),
         course = course.to_script(),
         pack = pack,

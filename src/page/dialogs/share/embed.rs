@@ -15,15 +15,16 @@ use super::{
     use_link,
 };
 use crate::browser::{listen, site, use_element};
+use crate::phrase;
 use crate::state::{Dialog, PageHandle, View, use_page, use_run};
 use crate::widgets::{Modal, copyable_command, toggle_group};
 
 /// The kinds of page that a snippet can be generated for, each with its label and usage hint.
 const HOSTS: [(Host, Phrase, Phrase); 4] = [
-    (Host::Html, Phrase::EmbedHtml, Phrase::EmbedHtmlHint),
-    (Host::Sphinx, Phrase::EmbedSphinx, Phrase::EmbedSphinxHint),
-    (Host::MdBook, Phrase::EmbedMdBook, Phrase::EmbedMdBookHint),
-    (Host::Frame, Phrase::EmbedFrame, Phrase::EmbedFrameHint),
+    (Host::Html, phrase::EmbedHtml, phrase::EmbedHtmlHint),
+    (Host::Sphinx, phrase::EmbedSphinx, phrase::EmbedSphinxHint),
+    (Host::MdBook, phrase::EmbedMdBook, phrase::EmbedMdBookHint),
+    (Host::Frame, phrase::EmbedFrame, phrase::EmbedFrameHint),
 ];
 
 /// Returns the options for an element that starts at the current moment, and plays if this run is playing.
@@ -133,14 +134,14 @@ fn render_preview(options: &PageUrl, is_figure: bool, lang: Lang) -> Html {
 fn render_instructions(host: Host, is_figure: bool, is_local: bool, lang: Lang) -> Html {
     let has_urls = matches!(host, Host::Html | Host::Frame);
     let host_hint = HOSTS.iter().find(|(candidate, ..)| *candidate == host).map(|(.., hint)| *hint);
-    let local_hint = (is_local && has_urls).then_some(Phrase::EmbedLocalHint);
+    let local_hint = (is_local && has_urls).then_some(phrase::EmbedLocalHint);
     let hints = host_hint.into_iter().chain(local_hint);
 
     html! {
         <div>
             { for hints.map(|hint| html! { <p>{ hint.with("folder", EMBED_FOLDER).text(lang) }</p> }) }
             if is_local || !has_urls {
-                { copyable_command(&embed_command(host, is_figure), Phrase::EmbedCopyCommand) }
+                { copyable_command(&embed_command(host, is_figure), phrase::EmbedCopyCommand) }
             }
         </div>
     }
@@ -176,7 +177,7 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
     use_event_isolation(&preview_node);
 
     let host_choices = HOSTS.map(|(host, name, _)| (host, lang.text(name)));
-    let element_choices = [(true, lang.text(Phrase::EmbedFigure)), (false, lang.text(Phrase::EmbedApplication))];
+    let element_choices = [(true, lang.text(phrase::EmbedFigure)), (false, lang.text(phrase::EmbedApplication))];
 
     let on_choose_host = {
         let host = host.setter();
@@ -197,13 +198,13 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
             { names::notice(page, &shared, Dialog::Embed) }
             { omissions(page, &shared, None) }
             <textarea rows="6" readonly=true spellcheck="false" autofocus=true
-                aria-label={lang.text(Phrase::EmbedLines)} value={embed_code}
+                aria-label={lang.text(phrase::EmbedLines)} value={embed_code}
                 onfocus={Callback::from(select_on_focus)} />
             { copy_button }
-            <div role="group" aria-label={lang.text(Phrase::EmbedPreview)} ref={preview_node}>
+            <div role="group" aria-label={lang.text(phrase::EmbedPreview)} ref={preview_node}>
                 <div key={load_count}>{ render_preview(&options, is_figure, lang) }</div>
             </div>
         </div>
     };
-    html! { <Modal title={lang.text(Phrase::EmbedTitle)} is_sticky=false>{ children }</Modal> }
+    html! { <Modal title={lang.text(phrase::EmbedTitle)} is_sticky=false>{ children }</Modal> }
 }

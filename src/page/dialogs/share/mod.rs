@@ -23,7 +23,7 @@ use crate::browser::host::{SelectionDirection, select_text, set_scroll_left};
 use crate::browser::{address, icon, site, use_element};
 use crate::state::{Change, Dialog, Menu, PageHandle, View, use_page};
 use crate::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
-use crate::{navigation, story, troubleshoot};
+use crate::{navigation, phrase, story, troubleshoot};
 
 pub(crate) use embed::EmbedDialog;
 
@@ -65,24 +65,24 @@ pub(crate) fn menu(page: &PageHandle) -> Html {
     let has_run = !is_troubleshooting || page.case.has_cluster();
     // On disk, a link would be a local path.
     let (label, dialog) = if site::is_on_disk() {
-        (Phrase::ExportWebPage, Dialog::SaveWebPage)
+        (phrase::ExportWebPage, Dialog::SaveWebPage)
     } else {
-        (Phrase::ShareLinkItem, Dialog::Share)
+        (phrase::ShareLinkItem, Dialog::Share)
     };
 
     html! {
-        <MenuButton menu={Menu::Share} name={lang.text(Phrase::ShareTitle)} icon={icon::OPEN}>
+        <MenuButton menu={Menu::Share} name={lang.text(phrase::ShareTitle)} icon={icon::OPEN}>
             if page.menu == Some(Menu::Share) {
                 if can_share(page) {
                     { render_item(label, Change::Dialog(dialog)) }
                 } else if is_troubleshooting {
-                    <span class="reason">{ lang.text(Phrase::ShareNoLink) }</span>
+                    <span class="reason">{ lang.text(phrase::ShareNoLink) }</span>
                 }
                 if site::can_embed() && has_scenario(page) && has_run {
-                    { render_item(Phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
+                    { render_item(phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
                 }
                 if has_run {
-                    { render_item(Phrase::ExportTitle, Change::Dialog(Dialog::Export)) }
+                    { render_item(phrase::ExportTitle, Change::Dialog(Dialog::Export)) }
                 }
             }
         </MenuButton>
@@ -129,10 +129,10 @@ pub(crate) fn SaveWebPage() -> Html {
 pub(crate) fn export_dialog(page: &PageHandle) -> Html {
     let shared = shared(page, Opening::FirstStep);
     html! {
-        <Modal title={page.lang.text(Phrase::ExportTitle)} is_sticky=false>
+        <Modal title={page.lang.text(phrase::ExportTitle)} is_sticky=false>
             <div class="paste">
                 { names::notice(page, &shared, Dialog::Export) }
-                { omissions(page, &shared, Some(Phrase::ExportOmissions)) }
+                { omissions(page, &shared, Some(phrase::ExportOmissions)) }
                 <div class="exports">{ export::buttons(&page.run, &page.ui) }</div>
             </div>
         </Modal>
@@ -148,7 +148,7 @@ pub(crate) fn standalone_link(page: &PageHandle) -> Html {
 
     let lang = page.lang;
     let page = page.clone();
-    page_link(url, Phrase::ShareOpen, lang, move || PageUrl {
+    page_link(url, phrase::ShareOpen, lang, move || PageUrl {
         show: None,
         ..link_options(&page, &shared(&page, Opening::Now))
     })
@@ -171,15 +171,15 @@ fn use_copy_button(page: &PageHandle, text: &str, copies_on_open: bool) -> Html 
 
     let onclick = handle.copy.reform(|_| ());
     let status = match handle.was_copied {
-        Some(true) => page.lang.text(Phrase::ExportCopied),
-        Some(false) => page.lang.text(Phrase::ExportFailed),
+        Some(true) => page.lang.text(phrase::ExportCopied),
+        Some(false) => page.lang.text(phrase::ExportFailed),
         None => "",
     };
 
     html! {
         <div class="row">
             <span class="grow" role="status">{ status }</span>
-            <button type="button" class="solid" {onclick}>{ page.lang.text(Phrase::ShareCopy) }</button>
+            <button type="button" class="solid" {onclick}>{ page.lang.text(phrase::ShareCopy) }</button>
         </div>
     }
 }
@@ -231,31 +231,31 @@ pub(crate) fn ShareDialog(props: &ShareProps) -> Html {
     let children = html! {
         <div class="paste">
             if is_real_cluster {
-                <p>{ lang.text(Phrase::ShareCluster) }</p>
+                <p>{ lang.text(phrase::ShareCluster) }</p>
             } else if shares_run && is_practicing {
-                <p>{ lang.text(Phrase::PracticeLink) }</p>
+                <p>{ lang.text(phrase::PracticeLink) }</p>
             } else if shares_run && shared.moment.is_none() && page.is_previewing_draft() {
-                <p>{ lang.text(Phrase::ShareFirstStep) }</p>
+                <p>{ lang.text(phrase::ShareFirstStep) }</p>
             } else if shares_run {
-                <p>{ Phrase::ShareWhat.with("time", start_time_text).text(lang) }</p>
+                <p>{ phrase::ShareWhat.with("time", start_time_text).text(lang) }</p>
             }
             if shares_run {
                 { names::notice(page, &shared, Dialog::Share) }
             }
             { omissions(page, &shared, None) }
             if site::is_single_file() && address::has_host_params() {
-                <p role="note">{ lang.text(Phrase::ShareOmitsQuery) }</p>
+                <p role="note">{ lang.text(phrase::ShareOmitsQuery) }</p>
             }
             if is_local_url(&link) {
                 <p role="note">
-                    <strong>{ lang.text(Phrase::ShareLocal) }</strong>
-                    if page.view == View::Run { { " " }{ lang.text(Phrase::ShareLocalHint) } }
+                    <strong>{ lang.text(phrase::ShareLocal) }</strong>
+                    if page.view == View::Run { { " " }{ lang.text(phrase::ShareLocalHint) } }
                 </p>
             }
-            <input type="text" readonly=true autofocus=true aria-label={lang.text(Phrase::ShareLink)} ref={input_ref}
+            <input type="text" readonly=true autofocus=true aria-label={lang.text(phrase::ShareLink)} ref={input_ref}
                 value={link} onfocus={Callback::from(select_on_focus)} />
             { copy_button }
         </div>
     };
-    html! { <Modal title={lang.text(Phrase::ShareTitle)} is_sticky=false>{ children }</Modal> }
+    html! { <Modal title={lang.text(phrase::ShareTitle)} is_sticky=false>{ children }</Modal> }
 }

@@ -1,7 +1,6 @@
 //! Says what a link, an embed or an export reveals about a real cluster, and offers to replace its names.
 
 use monscope_core::player::Player;
-use monscope_core::text::Phrase;
 use monscope_view::share::{Disclosure, Shared};
 use web_sys::Element;
 use yew::prelude::*;
@@ -10,7 +9,7 @@ use super::{has_scenario, shows_real_cluster};
 use crate::browser::host::focus;
 use crate::state::case::CaseChange;
 use crate::state::{Change, Dialog, PageHandle, View};
-use crate::troubleshoot;
+use crate::{phrase, troubleshoot};
 
 /// Returns what sharing the current view reveals, or `None` if it does not show a real cluster.
 fn disclosure(page: &PageHandle, shared: &Shared) -> Option<Disclosure> {
@@ -36,7 +35,7 @@ pub(super) fn has_real_names(page: &PageHandle, shared: &Shared) -> bool {
 pub(super) fn notice(page: &PageHandle, shared: &Shared, dialog: Dialog) -> Html {
     let Some(Disclosure { has_real_names, mut sentences }) = disclosure(page, shared) else { return Html::default() };
     if has_real_names && dialog == Dialog::Export {
-        sentences.push(Phrase::ExportNames);
+        sentences.push(phrase::ExportNames);
     }
     if sentences.is_empty() {
         return Html::default();
@@ -53,9 +52,9 @@ pub(super) fn notice(page: &PageHandle, shared: &Shared, dialog: Dialog) -> Html
         <>
             <p aria-live="polite">{ text }</p>
             if has_real_names {
-                <button type="button" class="line" {onclick}>{ lang.text(Phrase::ShareNameless) }</button>
+                <button type="button" class="line" {onclick}>{ lang.text(phrase::ShareNameless) }</button>
                 if page.view != View::Troubleshoot {
-                    <span class="reason">{ lang.text(Phrase::ShareNamelessRemoves) }</span>
+                    <span class="reason">{ lang.text(phrase::ShareNamelessRemoves) }</span>
                 }
             }
         </>

@@ -8,6 +8,7 @@ use monscope_core::sim::Action;
 use monscope_core::text::{LocalizedText, Phrase};
 
 use crate::experiments::subject::Subject;
+use crate::phrase;
 
 /// The aspect of the scenario that differs between the two compared runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,12 +27,12 @@ impl ChangeKind {
 
     pub(super) const fn title(self) -> Phrase {
         match self {
-            Self::Strategy => Phrase::CompareStrategy,
-            Self::Edition => Phrase::CompareEdition,
-            Self::Monitors => Phrase::CompareMonitors,
-            Self::Option => Phrase::CompareOption,
-            Self::Rule => Phrase::CompareRule,
-            Self::Action => Phrase::CompareAction,
+            Self::Strategy => phrase::CompareStrategy,
+            Self::Edition => phrase::CompareEdition,
+            Self::Monitors => phrase::CompareMonitors,
+            Self::Option => phrase::CompareOption,
+            Self::Rule => phrase::CompareRule,
+            Self::Action => phrase::CompareAction,
         }
     }
 
@@ -188,7 +189,7 @@ impl Draft {
 
         let has_same_script = first_run.second_run()?.timeline() == first_run.timeline();
         if has_same_script && first_run.compare.iter().all(|change| is_unchanged(change, &first_run)) {
-            return Err(Phrase::CompareNoDifference.into());
+            return Err(phrase::CompareNoDifference.into());
         }
         Ok(first_run)
     }

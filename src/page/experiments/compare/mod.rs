@@ -15,6 +15,7 @@ use yew::prelude::*;
 
 use super::form::text_field;
 use super::subject::Subject;
+use crate::phrase;
 use crate::state::{PageHandle, use_page};
 use crate::widgets::{select, with_code};
 use draft::{ChangeKind, Draft, replaceable_actions};
@@ -66,11 +67,11 @@ pub(super) fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
                 { form.kind_field() }
                 if draft.kind == ChangeKind::Action { { form.action_fields() } } else { { form.setting_fields() } }
                 <div class="actions">
-                    <button type="submit" class="solid">{ lang.text(Phrase::CompareStart) }</button>
+                    <button type="submit" class="solid">{ lang.text(phrase::CompareStart) }</button>
                 </div>
                 if let Some(reason) = &*error {
                     <p class="bad" role="alert">
-                        { with_code(&Phrase::CompareError.with("reason", reason.clone()).text(lang)) }
+                        { with_code(&phrase::CompareError.with("reason", reason.clone()).text(lang)) }
                     </p>
                 }
             </form>
@@ -86,7 +87,7 @@ fn open_run_buttons(page: &PageHandle) -> Html {
     };
 
     let render_button = |run_page: &PageHandle| {
-        let label = Phrase::CompareOpenAlone.with("run", run_page.run_label().unwrap_or_default()).text(page.lang);
+        let label = phrase::CompareOpenAlone.with("run", run_page.run_label().unwrap_or_default()).text(page.lang);
         let run = run_page.run.clone();
         let onclick = page.callback(move |page, _| {
             let scenario = run.with_player(Player::replay_scenario).plain();
@@ -97,7 +98,7 @@ fn open_run_buttons(page: &PageHandle) -> Html {
 
     html! {
         <section>
-            <h3>{ page.lang.text(Phrase::CompareCurrent) }</h3>
+            <h3>{ page.lang.text(phrase::CompareCurrent) }</h3>
             <div class="actions">
                 { render_button(page) }{ (!second_page.run.is_recorded()).then(|| render_button(&second_page)) }
             </div>
@@ -149,33 +150,33 @@ impl Form<'_> {
         let titles = ChangeKind::ALL.map(|kind| self.page.lang.owned(kind.title())).to_vec();
         let subject = self.subject.clone();
         let on_select = self.on_edit(move |draft, _, index: usize| draft.with_kind(ChangeKind::ALL[index], &subject));
-        self.select_field(Phrase::CompareWhat, titles, self.draft.kind as usize, on_select)
+        self.select_field(phrase::CompareWhat, titles, self.draft.kind as usize, on_select)
     }
 
     fn option_field(&self) -> Html {
         let names = OPTIONS.iter().map(|option| option.name.to_owned()).collect();
         let on_select = self.on_edit(|draft, scenario, index| draft.with_option(index, scenario));
-        self.select_field(Phrase::CompareOptionName, names, self.draft.option_index, on_select)
+        self.select_field(phrase::CompareOptionName, names, self.draft.option_index, on_select)
     }
 
     fn rule_field(&self) -> Html {
         let names = ElectionRule::NAMES.map(str::to_owned).to_vec();
         let on_select =
             self.on_edit(|draft, scenario, index: usize| draft.with_rule(ElectionRule::ALL[index], scenario));
-        self.select_field(Phrase::CompareRuleName, names, self.draft.rule as usize, on_select)
+        self.select_field(phrase::CompareRuleName, names, self.draft.rule as usize, on_select)
     }
 
     fn second_value_field(&self) -> Html {
         let choices = self.draft.kind.choices();
         if choices.is_empty() {
-            return self.value_field(Phrase::CompareSecondValue);
+            return self.value_field(phrase::CompareSecondValue);
         }
 
         let labels = self.draft.kind.choice_labels(self.scenario);
         let selected_index = choices.iter().position(|choice| *choice == self.draft.value).unwrap_or_default();
         let on_select =
             self.on_edit(|draft, _, index: usize| Draft { value: choices[index].to_owned(), ..draft.clone() });
-        self.select_field(Phrase::CompareSecondValue, labels, selected_index, on_select)
+        self.select_field(phrase::CompareSecondValue, labels, selected_index, on_select)
     }
 
     fn setting_fields(&self) -> Html {
@@ -192,13 +193,13 @@ impl Form<'_> {
                     { self.rule_field() }
                     <p>{ setting_description(Setting::Rule(draft.rule), lang) }</p>
                 }
-                <p>{ Phrase::CompareFirstValue.with("value", first_value).text(lang) }</p>
+                <p>{ phrase::CompareFirstValue.with("value", first_value).text(lang) }</p>
                 <key={format!("{} {}", draft.kind as u8, draft.rule.name())}>{ self.second_value_field() }</>
                 if draft.kind == ChangeKind::Strategy && can_upgrade {
-                    <p>{ Phrase::CompareUsesModern.with("release", self.scenario.release_for_strategies().title())
+                    <p>{ phrase::CompareUsesModern.with("release", self.scenario.release_for_strategies().title())
                         .text(lang) }</p>
                 } else if draft.kind == ChangeKind::Edition {
-                    <p>{ lang.text(Phrase::CompareOtherRelease) }</p>
+                    <p>{ lang.text(phrase::CompareOtherRelease) }</p>
                 }
             </>
         }
@@ -211,14 +212,14 @@ impl Form<'_> {
         let describe_action = |action: &Scripted| {
             format!("{} · {}", lang.span_left(action.at.since(Time::ZERO)), self.subject.action_text(action))
         };
-        let items = actions.iter().map(describe_action).chain([lang.owned(Phrase::CompareAddAction)]).collect();
+        let items = actions.iter().map(describe_action).chain([lang.owned(phrase::CompareAddAction)]).collect();
         let replaced_action = self.draft.replaced_action.as_ref();
         let selected_index = actions.iter().position(|action| Some(action) == replaced_action).unwrap_or(actions.len());
 
         let on_select = self.on_edit(move |draft, scenario, index: usize| {
             draft.with_replaced_action(actions.get(index).cloned(), scenario)
         });
-        self.select_field(Phrase::CompareFirstAction, items, selected_index, on_select)
+        self.select_field(phrase::CompareFirstAction, items, selected_index, on_select)
     }
 
     fn action_fields(&self) -> Html {
@@ -232,12 +233,12 @@ impl Form<'_> {
                     { self.replaced_action_field() }
                 </>
                 <div class="fields">
-                    { self.value_field(Phrase::CompareSecondAction) }
+                    { self.value_field(phrase::CompareSecondAction) }
                     if draft.replaced_action.is_none() {
-                        { text_field(lang.text(Phrase::CompareActionTime), &draft.time, None, set_time) }
+                        { text_field(lang.text(phrase::CompareActionTime), &draft.time, None, set_time) }
                     }
                 </div>
-                <p>{ with_code(lang.text(Phrase::CompareActionHint)) }</p>
+                <p>{ with_code(lang.text(phrase::CompareActionHint)) }</p>
             </>
         }
     }

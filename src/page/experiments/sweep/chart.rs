@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::host::focus;
 use crate::experiments::form::{format_count, format_seconds};
+use crate::phrase;
 use crate::widgets::arrow_key_target;
 
 const MAX_BINS: u64 = 30;
@@ -25,8 +26,8 @@ pub(super) enum Metric {
 impl Metric {
     const fn title(self) -> Phrase {
         match self {
-            Self::BlockedTime => Phrase::SweepChartBlocked,
-            Self::ElectionCount => Phrase::SweepChartElections,
+            Self::BlockedTime => phrase::SweepChartBlocked,
+            Self::ElectionCount => phrase::SweepChartElections,
         }
     }
 
@@ -53,12 +54,12 @@ impl Metric {
 
     fn describe_bin(self, bin_start: u64, bin_width: u64) -> LocalizedText {
         let format_range_to =
-            |to| Phrase::SweepBarRange.with("from", self.format(bin_start)).with("to", self.format(to));
+            |to| phrase::SweepBarRange.with("from", self.format(bin_start)).with("to", self.format(to));
         match self {
-            Self::BlockedTime => Phrase::SweepBarBlocked.with("range", format_range_to(bin_start + bin_width)),
-            Self::ElectionCount if bin_width == 1 => Phrase::SweepBarElections.with("range", bin_start),
+            Self::BlockedTime => phrase::SweepBarBlocked.with("range", format_range_to(bin_start + bin_width)),
+            Self::ElectionCount if bin_width == 1 => phrase::SweepBarElections.with("range", bin_start),
             // Counts are whole numbers, so the range ends one before the start of the next bin.
-            Self::ElectionCount => Phrase::SweepBarElections.with("range", format_range_to(bin_start + bin_width - 1)),
+            Self::ElectionCount => phrase::SweepBarElections.with("range", format_range_to(bin_start + bin_width - 1)),
         }
     }
 }
@@ -119,7 +120,7 @@ impl Histogram<'_> {
             None => html! { <span key={bin_start} /> },
         };
         let title = self.lang.text(self.metric.title());
-        let name = Phrase::SweepChartName.with("variant", self.label).with("measure", title).text(self.lang);
+        let name = phrase::SweepChartName.with("variant", self.label).with("measure", title).text(self.lang);
 
         html! {
             <>
@@ -136,7 +137,7 @@ impl Histogram<'_> {
     fn caption(&self) -> String {
         let quantiles = self.distribution().format_quantiles(|value| self.metric.describe_median(value, self.lang));
         let Some([_, median, ..]) = quantiles else { return self.label.clone() };
-        Phrase::SweepChartRow.with("variant", self.label).with("median", median).text(self.lang)
+        phrase::SweepChartRow.with("variant", self.label).with("median", median).text(self.lang)
     }
 
     /// Renders a bin that has runs. Tab reaches only the first bar, and the arrow keys reach the others.
@@ -168,10 +169,10 @@ impl Histogram<'_> {
     fn bar_label(&self, bin: &Bin, cut_off_count: u32) -> String {
         let mut range_text = self.metric.describe_bin(bin.from, self.axis.bin_width);
         if cut_off_count > 0 {
-            range_text = Phrase::SweepBarCutOff.with("value", range_text).with("n", format_count(cut_off_count));
+            range_text = phrase::SweepBarCutOff.with("value", range_text).with("n", format_count(cut_off_count));
         }
 
-        Phrase::SweepBar
+        phrase::SweepBar
             .with("variant", self.label)
             .with("value", range_text)
             .with("count", format_count(bin.count))

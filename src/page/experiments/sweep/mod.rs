@@ -14,6 +14,7 @@ use yew::prelude::*;
 use super::form::{JobLayout, format_seconds, parse_end_time, parse_integer, text_field};
 use super::job::JobHandle;
 use super::subject::Subject;
+use crate::phrase;
 use crate::protocol::Job;
 use crate::state::{Change, Experiment};
 use crate::widgets::select;
@@ -23,7 +24,7 @@ type SweepHandle = JobHandle<SweepForm, SweepResults>;
 
 /// For each axis, the labels of its setting selector and of its values field.
 const AXIS_LABELS: [(Phrase, Phrase); 2] =
-    [(Phrase::SweepVary, Phrase::SweepValues), (Phrase::SweepVarySecond, Phrase::SweepValuesSecond)];
+    [(phrase::SweepVary, phrase::SweepValues), (phrase::SweepVarySecond, phrase::SweepValuesSecond)];
 
 /// A setting that the sweep varies, and its comma-separated values.
 #[derive(Default)]
@@ -88,7 +89,7 @@ impl SweepForm {
         let used_axes = self.axes.iter().filter(|axis| !axis.name.is_empty());
         Ok(SweepSpec {
             vary: used_axes.map(|Axis { name, values }| format!("{name}={values}")).collect(),
-            runs: parse_integer(&self.run_count, Phrase::SweepRuns)?,
+            runs: parse_integer(&self.run_count, phrase::SweepRuns)?,
             until: if self.end_time.trim().is_empty() { None } else { Some(parse_end_time(&self.end_time)?) },
         })
     }
@@ -135,21 +136,21 @@ pub(super) fn view(handle: &SweepHandle, subject: &Subject) -> Html {
             { subject.view(form.fault_kind, &handle.edit(|form, kind| form.fault_kind = kind)) }
             <>{ for form.shown_axes().iter().enumerate().map(|(index, axis)| axis_fields(handle, index, axis)) }</>
             <div class="fields">
-                { text_field(lang.text(Phrase::SweepRuns), &form.run_count, None,
+                { text_field(lang.text(phrase::SweepRuns), &form.run_count, None,
                     handle.edit(|form, text| form.run_count = text)) }
-                { text_field(lang.text(Phrase::ExperimentEnd), &form.end_time, Some(lang.text(Phrase::SweepEndDefault)),
+                { text_field(lang.text(phrase::ExperimentEnd), &form.end_time, Some(lang.text(phrase::SweepEndDefault)),
                     handle.edit(|form, text| form.end_time = text)) }
             </div>
         </>
     };
     let extra_buttons = html! {
         <button type="button" class="line" onclick={handle.callback(|handle, _| start_preset(handle))}>
-            { lang.text(Phrase::SweepPreset) }
+            { lang.text(phrase::SweepPreset) }
         </button>
     };
     let results = state.job.as_ref().and_then(|job| results::view(handle, job));
 
-    JobLayout { fields, start_label: Phrase::SweepStart, start: start_sweep, extra_buttons, results }.view(handle)
+    JobLayout { fields, start_label: phrase::SweepStart, start: start_sweep, extra_buttons, results }.view(handle)
 }
 
 /// Returns the choices of an axis's setting selector. The first is empty, and leaves the axis unused.
@@ -161,7 +162,7 @@ fn axis_fields(handle: &SweepHandle, index: usize, axis: &Axis) -> Html {
     let lang = handle.page.lang;
     let (setting_label, values_label) = AXIS_LABELS[index];
     let options =
-        setting_names().map(|name| if name.is_empty() { lang.owned(Phrase::SweepNothing) } else { name.to_owned() });
+        setting_names().map(|name| if name.is_empty() { lang.owned(phrase::SweepNothing) } else { name.to_owned() });
     let selected_index = setting_names().position(|name| name == axis.name).unwrap_or_default();
 
     let on_select = handle.callback(move |handle, setting_index: usize| {

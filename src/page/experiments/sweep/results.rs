@@ -11,6 +11,7 @@ use super::chart::Metric;
 use super::{SweepHandle, chart};
 use crate::experiments::form::{format_count, format_seconds};
 use crate::experiments::job::{JobResults, StartedJob};
+use crate::phrase;
 use crate::protocol::Response;
 use crate::widgets::with_code;
 
@@ -44,19 +45,19 @@ fn setup_notes(sweep: &Sweep, original: &Scenario, is_preset: bool) -> Vec<Local
     let has_faults = variants.iter().any(|variant| first_fault_time(&variant.scenario).is_some());
 
     let notes = [
-        (is_preset, Phrase::SweepPresetHint),
-        (varies_strategy && original.edition != Edition::Modern, Phrase::SweepUsesModern),
-        (changes_session, Phrase::SweepUsesMessenger),
-        (!has_faults, Phrase::SweepNoFaults),
-        (sweep.ends_early(), Phrase::SweepEndsEarly),
-        (sweep.omits_compared_changes(), Phrase::SweepFirstRunOnly),
+        (is_preset, phrase::SweepPresetHint),
+        (varies_strategy && original.edition != Edition::Modern, phrase::SweepUsesModern),
+        (changes_session, phrase::SweepUsesMessenger),
+        (!has_faults, phrase::SweepNoFaults),
+        (sweep.ends_early(), phrase::SweepEndsEarly),
+        (sweep.omits_compared_changes(), phrase::SweepFirstRunOnly),
     ];
     let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| LocalizedText::from(note));
     notes.chain([sweep.release_note()]).chain(sweep.warnings().iter().cloned()).collect()
 }
 
 impl JobResults for SweepResults {
-    const CANCELED_MESSAGE: Phrase = Phrase::SweepCanceled;
+    const CANCELED_MESSAGE: Phrase = phrase::SweepCanceled;
 
     fn receive(&mut self, response: Response) {
         let Response::Swept(new_tallies) = response else { return };
@@ -73,7 +74,7 @@ impl JobResults for SweepResults {
 
     fn summary(&self, lang: Lang) -> String {
         let (_, total_runs) = self.progress();
-        Phrase::SweepDone
+        phrase::SweepDone
             .with("total", format_count(total_runs))
             .with("until", format_seconds(self.sweep.until()))
             .text(lang)
@@ -103,7 +104,7 @@ fn scenario_with_run_title(
     let shorten = |text: &str| text.chars().take(MAX_TITLE_PART_CHARS).collect::<String>();
     let sweep = &job.results.sweep;
     let label = sweep.variants()[variant_index].label();
-    let title = if label.is_empty() { Phrase::SweepRunTitle } else { Phrase::SweepVariantRunTitle };
+    let title = if label.is_empty() { phrase::SweepRunTitle } else { phrase::SweepVariantRunTitle };
     let title = title
         .with("title", shorten(&job.title))
         .with("variant", shorten(&label))
@@ -118,7 +119,7 @@ fn scenario_with_run_title(
 
 fn variant_label(variant: &Variant, separator: &str, lang: Lang) -> String {
     if variant.values.is_empty() {
-        lang.owned(Phrase::SweepOnlyVariant)
+        lang.owned(phrase::SweepOnlyVariant)
     } else {
         variant.label().replace(' ', separator)
     }
@@ -135,8 +136,8 @@ pub(super) fn view(handle: &SweepHandle, job: &StartedJob<SweepResults>) -> Opti
     let series: Vec<(String, &Tally)> =
         results.rows().map(|(variant, tally)| (variant_label(variant, " ", lang), tally)).collect();
     let blocked_time_columns =
-        [Phrase::SweepColumnMin, Phrase::SweepColumnMedian, Phrase::SweepColumnP95, Phrase::SweepColumnMax];
-    let outcome_columns = [Phrase::SweepColumnElections, Phrase::SweepColumnLeader, Phrase::SweepColumnUnrecovered];
+        [phrase::SweepColumnMin, phrase::SweepColumnMedian, phrase::SweepColumnP95, phrase::SweepColumnMax];
+    let outcome_columns = [phrase::SweepColumnElections, phrase::SweepColumnLeader, phrase::SweepColumnUnrecovered];
     let warnings = results.sweep.result_warnings(&results.tallies);
     let notes = results.notes.iter().chain(&warnings).map(|note| html! { <p>{ with_code(&note.text(lang)) }</p> });
     let has_lower_bounds = results.tallies.iter().any(|tally| tally.unwritable_ms.lower_bound_flags().contains(&true));
@@ -146,16 +147,16 @@ pub(super) fn view(handle: &SweepHandle, job: &StartedJob<SweepResults>) -> Opti
         <>
             <>{ for notes }</>
             if has_lower_bounds {
-                <p class="aside">{ lang.text(Phrase::SweepLowerBound) }{ " " }{ lang.text(Phrase::SweepHollowBars) }</p>
+                <p class="aside">{ lang.text(phrase::SweepLowerBound) }{ " " }{ lang.text(phrase::SweepHollowBars) }</p>
             }
-            <p class="aside">{ lang.text(Phrase::SweepChartHint) }</p>
+            <p class="aside">{ lang.text(phrase::SweepChartHint) }</p>
             <div class="pair">
                 { for [Metric::BlockedTime, Metric::ElectionCount]
                     .map(|metric| chart::view(metric, &series, &on_open_run, lang)) }
             </div>
             <div class="pair">
-                { render_table(results, Phrase::SweepChartBlocked, &blocked_time_columns, blocked_time_cells, lang) }
-                { render_table(results, Phrase::SweepTableOutcomes, &outcome_columns, outcome_cells, lang) }
+                { render_table(results, phrase::SweepChartBlocked, &blocked_time_columns, blocked_time_cells, lang) }
+                { render_table(results, phrase::SweepTableOutcomes, &outcome_columns, outcome_cells, lang) }
             </div>
         </>
     })
@@ -178,13 +179,13 @@ fn outcome_cells(variant: &Variant, tally: &Tally, lang: Lang) -> Option<Vec<Str
 
     let describe_leader = |(mon, run_count): (MonId, u32)| {
         let name = variant.scenario.monitors.get(mon.index()).map_or("?", |mon| &mon.name);
-        Phrase::SweepLeaderRuns
-            .with("mon", Phrase::Mon.with("mon", name))
+        phrase::SweepLeaderRuns
+            .with("mon", phrase::Mon.with("mon", name))
             .with("runs", format_count(run_count))
             .text(lang)
     };
     let leaders: Vec<String> = tally.leaders().map(describe_leader).collect();
-    let leaders_text = if leaders.is_empty() { lang.owned(Phrase::SweepNothing) } else { leaders.join("\n") };
+    let leaders_text = if leaders.is_empty() { lang.owned(phrase::SweepNothing) } else { leaders.join("\n") };
 
     Some(vec![elections_text, leaders_text, format_count(tally.unrecovered())])
 }
@@ -205,7 +206,7 @@ fn render_table(
             </tr>
         })
     };
-    let columns = [Phrase::SweepColumnVariant].iter().chain(columns);
+    let columns = [phrase::SweepColumnVariant].iter().chain(columns);
 
     html! {
         <table>

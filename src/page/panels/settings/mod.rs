@@ -9,13 +9,14 @@ use monscope_core::experiment::opening::opening_time;
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{DroppedParts, Setting, Settings};
-use monscope_core::text::{Line, Phrase};
+use monscope_core::text::Line;
 use monscope_view::wording::action_text::{ActionForm, describe_action};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::browser::host::focus;
 use crate::browser::keys::{block_shortcut, plain_key};
+use crate::phrase;
 use crate::state::{Change, Notice, PageHandle, use_page, use_run};
 use crate::widgets::use_popup_focus;
 use view::SettingsForm;
@@ -108,7 +109,7 @@ fn SettingsSheet(props: &SettingsSheetProps) -> Html {
     });
 
     html! {
-        <section class="settings" aria-label={page.lang.text(Phrase::SetTitle)} ref={node} {onkeydown}>
+        <section class="settings" aria-label={page.lang.text(phrase::SetTitle)} ref={node} {onkeydown}>
             { props.children.clone() }
         </section>
     }
@@ -190,7 +191,7 @@ fn apply_settings(page: &PageHandle, settings: &Settings, keeps_actions: bool) -
 
     let mut lines = describe_dropped(page, &dropped_parts);
     if settings.restores_rules() {
-        lines.push(page.lang.plain(Phrase::SetRulesRestored));
+        lines.push(page.lang.plain(phrase::SetRulesRestored));
     }
     // Skip the notice while editing: the editor drops no lines, and marks the invalid ones itself.
     let shows_notice = !lines.is_empty() && !page.is_editing();
@@ -225,16 +226,16 @@ fn describe_dropped(page: &PageHandle, dropped_parts: &DroppedParts) -> Vec<Line
 
         let hidden_count = dropped_parts.script.len() - actions.len();
         if hidden_count > 0 {
-            actions.push(Phrase::SetLeftMore.with("n", hidden_count as u64).text(lang));
+            actions.push(phrase::SetLeftMore.with("n", hidden_count as u64).text(lang));
         }
         let actions = lang.list(&actions);
-        lines.push(Phrase::SetLeftScript.with("deeds", &actions).line(lang));
+        lines.push(phrase::SetLeftScript.with("deeds", &actions).line(lang));
     }
 
     let other_parts = [
-        (dropped_parts.rules, Phrase::SetLeftRules),
-        (dropped_parts.tiebreaker, Phrase::SetLeftTiebreaker),
-        (dropped_parts.story, Phrase::SetLeftStory),
+        (dropped_parts.rules, phrase::SetLeftRules),
+        (dropped_parts.tiebreaker, phrase::SetLeftTiebreaker),
+        (dropped_parts.story, phrase::SetLeftStory),
     ];
     for (is_dropped, phrase) in other_parts {
         if is_dropped {

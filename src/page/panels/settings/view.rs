@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::{FormController, KEEP_ACTIONS_FIELD, SettingsDraft};
 use crate::browser::icon;
+use crate::phrase;
 use crate::state::Change;
 use crate::widgets::{icon_button, select};
 
@@ -44,14 +45,14 @@ impl SettingsForm<'_> {
         html! {
             <form {oninput} {onsubmit} novalidate=true>
                 <div class="head">
-                    <h2 tabindex="-1">{ lang.text(Phrase::SetTitle) }</h2>
+                    <h2 tabindex="-1">{ lang.text(phrase::SetTitle) }</h2>
                     { self.revert_button() }
-                    { icon_button(icon::CROSS, lang.text(Phrase::PageClose), on_close) }
+                    { icon_button(icon::CROSS, lang.text(phrase::PageClose), on_close) }
                 </div>
                 <div class="sets">{ for groups_in_order().map(|group| self.render_group(group)) }</div>
                 <div class="start">
                     if user_action_count > 0 { { self.keep_actions_checkbox(user_action_count) } }
-                    <button class="solid">{ lang.text(Phrase::SetStart) }</button>
+                    <button class="solid">{ lang.text(phrase::SetStart) }</button>
                     { self.new_seed_button() }
                 </div>
             </form>
@@ -70,9 +71,9 @@ impl SettingsForm<'_> {
     fn revert_button(&self) -> Html {
         if self.draft.settings != self.draft.applied_settings {
             let discard = |draft: &mut SettingsDraft| draft.settings = draft.applied_settings.clone();
-            self.text_button(Phrase::SetDrop, self.controller.change_callback(discard))
+            self.text_button(phrase::SetDrop, self.controller.change_callback(discard))
         } else if self.draft.previous_run.is_some() {
-            self.text_button(Phrase::SetBefore, self.controller.callback(|controller, _| controller.restore_previous()))
+            self.text_button(phrase::SetBefore, self.controller.callback(|controller, _| controller.restore_previous()))
         } else {
             Html::default()
         }
@@ -81,7 +82,7 @@ impl SettingsForm<'_> {
     fn new_seed_button(&self) -> Html {
         let mut reseeded_settings = self.draft.settings.clone();
         reseeded_settings.increment_seed();
-        let title = Phrase::SetAnother.with("seed", reseeded_settings.text(Setting::Seed)).text(self.lang);
+        let title = phrase::SetAnother.with("seed", reseeded_settings.text(Setting::Seed)).text(self.lang);
 
         let onclick = self.controller.callback(|controller, event: MouseEvent| {
             controller.update_draft(|draft| draft.settings.increment_seed());
@@ -90,14 +91,14 @@ impl SettingsForm<'_> {
 
         html! {
             <button type="button" class="line" title={title.clone()} aria-label={title} {onclick}>
-                { icon::DICE.view() }{ self.lang.text(Phrase::SetAnotherShort) }</button>
+                { icon::DICE.view() }{ self.lang.text(phrase::SetAnotherShort) }</button>
         }
     }
 
     fn keep_actions_checkbox(&self, user_action_count: usize) -> Html {
         let label = match user_action_count {
-            1 => self.lang.owned(Phrase::SetByHandOne),
-            _ => Phrase::SetByHand.with("n", user_action_count as u64).text(self.lang),
+            1 => self.lang.owned(phrase::SetByHandOne),
+            _ => phrase::SetByHand.with("n", user_action_count as u64).text(self.lang),
         };
         html! {
             <label class="check">
@@ -114,9 +115,9 @@ impl SettingsForm<'_> {
         let is_open = is_main_group || settings.iter().any(|setting| self.has_custom_value(*setting));
         // The hint says that the group does not apply to the chosen release.
         let hint = if self.is_luminous() && group.is_modern() {
-            self.lang.text(Phrase::SetModern)
+            self.lang.text(phrase::SetModern)
         } else if !self.is_luminous() && group == Group::Rules {
-            self.lang.text(Phrase::SetLuminousOnly)
+            self.lang.text(phrase::SetLuminousOnly)
         } else {
             ""
         };
@@ -201,7 +202,7 @@ impl SettingsForm<'_> {
                 <div><p>{ setting_description(Setting::Edition, self.lang) }</p></div>
                 if let Some(caveat) = settings.release_caveat() { <div><p>{ self.lang.text(caveat) }</p></div> }
                 if settings.restores_rules() {
-                    <div><p role="status">{ self.lang.text(Phrase::SetRulesRestored) }</p></div>
+                    <div><p role="status">{ self.lang.text(phrase::SetRulesRestored) }</p></div>
                 }
             </div>
         }
@@ -274,9 +275,9 @@ impl SettingsForm<'_> {
             row_settings(setting, paired_setting).map(|setting| self.reset_value(setting)).collect();
         let label = if setting.default_text().is_some_and(|default_value| !default_value.is_empty()) {
             let value = [&values.join("–"), " ", setting_unit(setting, lang)].concat();
-            Phrase::SetUsual.with("value", value.trim()).text(lang)
+            phrase::SetUsual.with("value", value.trim()).text(lang)
         } else {
-            lang.owned(Phrase::SetBack)
+            lang.owned(phrase::SetBack)
         };
         if is_unchanged {
             return html! { <small>{ label }</small> };
@@ -302,11 +303,11 @@ impl SettingsForm<'_> {
             let apply = move |draft: &mut SettingsDraft| draft.settings.set(Setting::Session, session.name());
             self.text_button(phrase, self.controller.change_callback(apply))
         };
-        let lossy_button = || session_button(Session::Lossy, Phrase::SetUseLossy);
+        let lossy_button = || session_button(Session::Lossy, phrase::SetUseLossy);
 
         match error {
             SettingError::LossUnsupported => {
-                html! { <>{ session_button(Session::Messenger, Phrase::SetUseMessenger) }{ lossy_button() }</> }
+                html! { <>{ session_button(Session::Messenger, phrase::SetUseMessenger) }{ lossy_button() }</> }
             }
             SettingError::DuplicatesUnsupported => lossy_button(),
             _ => Html::default(),

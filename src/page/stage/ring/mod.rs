@@ -11,7 +11,7 @@ use std::rc::{Rc, Weak};
 
 use monscope_core::mon::{MonId, Rank, Time};
 use monscope_core::scenario::ConceptSet;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::draw::svg::tenths;
 use monscope_view::export::image::{OVERLAYS_FROM, overlay_of_story, overlays};
 use monscope_view::figure::layout::figure_layout;
@@ -30,6 +30,7 @@ use yew::Callback;
 use super::canvas::{Canvas, measure_text_scale, read_palette};
 use super::shape_group::{append_svg, set_attr};
 use crate::browser::{SizeObserver, prefers_reduced_motion, rendered_scale};
+use crate::phrase;
 use crate::state::{RunHandle, Subscription, UpdateRate};
 use links::LinkLayer;
 use monitor::{ClickAction, MonitorElement, MonitorFlags};
@@ -257,8 +258,8 @@ impl RingInner {
     /// Sets the accessible names of both SVG layers.
     fn set_aria_labels(&self, lang: Lang) {
         let link_layer = &self.link_layer.borrow().element;
-        set_attr(link_layer, "aria-label", lang.text(Phrase::PageLinks));
-        set_attr(&self.monitor_layer, "aria-label", lang.text(Phrase::PageStage));
+        set_attr(link_layer, "aria-label", lang.text(phrase::PageLinks));
+        set_attr(&self.monitor_layer, "aria-label", lang.text(phrase::PageStage));
     }
 
     fn is_laid_out(&self) -> bool {

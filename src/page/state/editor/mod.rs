@@ -18,6 +18,7 @@ use monscope_view::wording::caption::title;
 
 use super::{Change, PageHandle};
 use crate::browser::{BrowserBackend, StorageHandle, now_ms, site};
+use crate::phrase;
 
 /// The id of the editor's panel.
 pub(crate) const EDITOR_TAB: &str = "editor";
@@ -127,7 +128,7 @@ impl EditorHandle {
         if !session.is_private && !session.draft.analysis().is_sensitive {
             return None;
         }
-        Some(if site::is_on_disk() { Phrase::CaseUnsavedOnDisk } else { Phrase::EditorTabOnly })
+        Some(if site::is_on_disk() { phrase::CaseUnsavedOnDisk } else { phrase::EditorTabOnly })
     }
 
     /// Whether the open draft contains data from a real cluster, and so may be saved only in session storage.
@@ -233,7 +234,7 @@ impl PageHandle {
     fn check_runnable(&self) -> bool {
         let is_runnable = self.with_draft(|draft| draft.analysis().scenario.is_some()) == Some(true);
         if !is_runnable {
-            self.notify(true, self.lang.plain(Phrase::EditorRefused));
+            self.notify(true, self.lang.plain(phrase::EditorRefused));
         }
         is_runnable
     }

@@ -3,7 +3,6 @@
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
-use monscope_core::text::Phrase;
 use monscope_diagnosis::troubleshoot::cluster_key;
 use monscope_view::editor::Draft;
 use monscope_view::editor::history::TextHistory;
@@ -11,6 +10,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::{EDITOR_TAB, EditSession, SavedDraft, fingerprint, is_unchanged_run_of};
 use crate::browser::scripts::fetch_scenario;
+use crate::phrase;
 use crate::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
 
 /// The load count of a draft that has not been loaded into the run yet.
@@ -214,7 +214,7 @@ impl PageHandle {
             let closed_session = self.editor.0.session.take();
             let was_edited = closed_session.is_some_and(|session| session.is_saved);
             if was_edited && self.notice.is_none() {
-                self.notify(false, self.lang.plain(Phrase::EditorLeft));
+                self.notify(false, self.lang.plain(phrase::EditorLeft));
             }
         }
     }

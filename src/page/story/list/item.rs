@@ -6,7 +6,7 @@ use monscope_core::lesson::Progress;
 use monscope_core::lesson::outline::{LearnEntry, ListedLesson};
 use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_view::learn::article::{Article, PRIMER};
 use monscope_view::learn::practice::Practice;
 use monscope_view::page_url::PageUrl;
@@ -16,6 +16,7 @@ use yew::prelude::*;
 
 use super::thumbnail::Thumbnail;
 use crate::browser::{icon, site};
+use crate::phrase;
 use crate::state::{Change, PageHandle, View};
 use crate::story::course;
 use crate::widgets::link;
@@ -93,14 +94,14 @@ fn entry_title(entry: &LearnEntry, lang: Lang) -> String {
             None => "…".to_owned(),
         },
         LearnEntry::Story(story) => lang.translate_built_in(story.headline()).to_owned(),
-        LearnEntry::Exercise => lang.owned(Phrase::PracticeExercise),
+        LearnEntry::Exercise => lang.owned(phrase::PracticeExercise),
         LearnEntry::Exported { scenario, .. } => title(scenario, lang).to_owned(),
     }
 }
 
 fn link_content(entry: &LearnEntry, level: Level, progress: &Progress, lang: Lang) -> Html {
     let is_finished = entry.is_finished(progress);
-    let finished_label = is_finished.then(|| Phrase::LearnFinished.into());
+    let finished_label = is_finished.then(|| phrase::LearnFinished.into());
     let status_labels = [entry.kind_label()].into_iter().chain(finished_label).chain(entry.scores(progress));
 
     html! {
@@ -167,7 +168,7 @@ pub(in crate::story) fn primer_link(page: &PageHandle) -> Html {
     let Some(folder_url) = site::folder_url() else { return Html::default() };
     html! {
         <a class="button text-button" href={folder_url + &PRIMER.path(lang)} target={article_target(page)}
-            rel="noopener" title={lang.text(PRIMER.title)}>{ lang.text(Phrase::StoryPrimer) }</a>
+            rel="noopener" title={lang.text(PRIMER.title)}>{ lang.text(phrase::StoryPrimer) }</a>
     }
 }
 

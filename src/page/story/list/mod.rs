@@ -18,6 +18,7 @@ use super::effects::focus_story;
 use crate::browser::host::{SelectionDirection, focus, select_text, shadow_root};
 use crate::browser::keys::plain_key;
 use crate::browser::{confirm, has_coarse_pointer};
+use crate::phrase;
 use crate::state::{Change, PageHandle, RunHandle, View, use_page};
 pub(super) use item::primer_link;
 use item::{ItemContext, Level};
@@ -69,7 +70,7 @@ pub(crate) fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
         let heading = heading.clone();
         let progress = progress.clone();
         page.callback(move |page, _| {
-            if confirm(lang.text(Phrase::CourseForgetQuestion)) {
+            if confirm(lang.text(phrase::CourseForgetQuestion)) {
                 focus(heading.cast());
                 page.reset_course_progress();
                 progress.set(page.course_progress());
@@ -80,27 +81,27 @@ pub(crate) fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
     let onsubmit = open_first_result(page, first_entry, first_article_url, on_home.clone());
 
     html! {
-        <section class="learn" aria-label={lang.text(Phrase::NavLearn)} onkeydown={on_key}>
+        <section class="learn" aria-label={lang.text(phrase::NavLearn)} onkeydown={on_key}>
             <form {onsubmit}>
-                <h1 tabindex="-1" ref={heading}>{ lang.text(Phrase::NavLearn) }</h1>
-                <input type="search" ref={search_field} aria-label={lang.text(Phrase::PickSearch)} {oninput}
-                    placeholder={lang.text(Phrase::LearnSearchHint)} />
+                <h1 tabindex="-1" ref={heading}>{ lang.text(phrase::NavLearn) }</h1>
+                <input type="search" ref={search_field} aria-label={lang.text(phrase::PickSearch)} {oninput}
+                    placeholder={lang.text(phrase::LearnSearchHint)} />
                 if page.run.story().has_questions() || !page.parts.has_top_bar() {
                     <button type="button" class="line" onclick={page.on_click(Change::View(View::Run))}>
-                        { lang.text(Phrase::TaskLeave) }
+                        { lang.text(phrase::TaskLeave) }
                     </button>
                 }
             </form>
             if page.query.is_empty() {
                 { article_list.clone() }
                 if !course.lessons.is_empty() {
-                    <p>{ lang.text(Phrase::LearnIntro) }</p>
+                    <p>{ lang.text(phrase::LearnIntro) }</p>
                 }
             }
             if let Some(error) = &course.error {
                 <p>
-                    <span role="alert">{ Phrase::CourseFailed.with("error", error).text(lang) }</span>
-                    <button type="button" class="line" onclick={on_retry}>{ lang.text(Phrase::TaskRetry) }</button>
+                    <span role="alert">{ phrase::CourseFailed.with("error", error).text(lang) }</span>
+                    <button type="button" class="line" onclick={on_retry}>{ lang.text(phrase::TaskRetry) }</button>
                 </p>
             }
             <p role="status">{ status.map(|status| lang.text(status)) }</p>
@@ -110,10 +111,10 @@ pub(crate) fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
             if !progress.is_empty() && !topics.is_empty() {
                 <p>
                     if page.storage.unstored_policy(Area::Local, PROGRESS_KEY).is_none() {
-                        { lang.text(Phrase::CourseStored) }
+                        { lang.text(phrase::CourseStored) }
                     }
                     <button type="button" class="line" onclick={on_clear_progress}>
-                        { lang.text(Phrase::CourseForget) }
+                        { lang.text(phrase::CourseForget) }
                     </button>
                 </p>
             }
@@ -125,7 +126,7 @@ pub(crate) fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
 /// excludes it.
 fn exported_topics(page: &PageHandle, exported_entry: Option<&LearnEntry>) -> Vec<(Phrase, Vec<LearnEntry>)> {
     match exported_entry {
-        Some(entry) if entry.matches(&page.query, page.lang) => vec![(Phrase::LearnThisFile, vec![entry.clone()])],
+        Some(entry) if entry.matches(&page.query, page.lang) => vec![(phrase::LearnThisFile, vec![entry.clone()])],
         _ => Vec::new(),
     }
 }
@@ -139,9 +140,9 @@ fn update_query(page: &PageHandle, event: InputEvent) {
 /// Returns the message to show in place of the lessons and stories, if any.
 fn empty_list_status(course: &lessons::LessonList, articles: &[(Article, String)]) -> Option<Phrase> {
     if course.is_loading {
-        return Some(Phrase::CourseLoading);
+        return Some(phrase::CourseLoading);
     }
-    articles.is_empty().then_some(Phrase::LearnNone)
+    articles.is_empty().then_some(phrase::LearnNone)
 }
 
 /// Returns the handler of the search form, which opens the first lesson or story, or else the first article.
@@ -177,7 +178,7 @@ fn render_topic(context: &ItemContext<'_>, title: Phrase, entries: &[LearnEntry]
     let stories: Vec<_> = entries.iter().flat_map(|entry| entry.stories(&page.query)).collect();
     let total_count = entries.len() + stories.len();
     let finished_count = entries.iter().chain(&stories).filter(|entry| entry.is_finished(progress)).count();
-    let count_label = Phrase::LearnFinishedCount.with("n", finished_count as u64).with("all", total_count as u64);
+    let count_label = phrase::LearnFinishedCount.with("n", finished_count as u64).with("all", total_count as u64);
 
     html! {
         <div key={title.id()}>

@@ -10,7 +10,7 @@ use monscope_core::experiment::Comparison;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::sim::EventId;
-use monscope_core::text::{Lang, Phrase, decimal, thousandths};
+use monscope_core::text::{Lang, decimal, thousandths};
 use monscope_view::panels::log::line as log_line;
 use monscope_view::panels::why::subject;
 use monscope_view::source::Source;
@@ -25,6 +25,7 @@ use super::marker::Marker;
 use super::pinch::PinchTracker;
 use crate::browser::host::{focus_with_pointer, is_embedded};
 use crate::browser::{SizeObserver, SwipeFilter, listen, local_position, set_position};
+use crate::phrase;
 use crate::stage::canvas::Canvas;
 use crate::state::{Axis, PageHandle, RunHandle, Subscription, Theme, UiHandle, UpdateRate, View};
 
@@ -188,9 +189,9 @@ impl TimelineController {
         set_attr(&self.lanes, "aria-valuenow", &format_ms(source.now()));
 
         let value_text = if self.run.first().is_recorded() {
-            Phrase::RecordedPosition.with("clock", source.clock_text(lang))
+            phrase::RecordedPosition.with("clock", source.clock_text(lang))
         } else {
-            Phrase::StripNow.with("at", thousandths(source.now().as_micros()))
+            phrase::StripNow.with("at", thousandths(source.now().as_micros()))
         };
         set_attr(&self.lanes, "aria-valuetext", &value_text.with("verdict", headline).text(lang));
     }

@@ -4,12 +4,13 @@ use monscope_core::mon::Time;
 use monscope_core::player::{Player, is_mark};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::syntax::format_duration;
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 
 use super::recorder::Recorder;
 use super::runs::{Runs, SimulatedSecondRun, simulated_second_run};
 use super::{AnimationOptions, end_after, whole_story};
 use crate::draw::Picture;
+use crate::phrase;
 
 /// The width and height of a slide, in pixels.
 const SLIDE_SIZE: (f32, f32) = (800.0, 450.0);
@@ -39,7 +40,7 @@ impl SlideDeck {
         times.retain(|at| (options.from..=options.to).contains(at));
 
         let warning = first_omitted.map(|at| {
-            Phrase::ExportSlidesOmitted.with("most", MAX_SLIDES as u64).with("time", format_duration(at.as_micros()))
+            phrase::ExportSlidesOmitted.with("most", MAX_SLIDES as u64).with("time", format_duration(at.as_micros()))
         });
         Self { slides: render_slides(scenario, times, options), warning }
     }

@@ -4,8 +4,9 @@ use monscope_core::mon::message::Body;
 use monscope_core::mon::{Branch, Edition, Kind, Monitor, State};
 use monscope_core::player::Player;
 use monscope_core::sim::{Event, EventDetail};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
+use crate::phrase;
 use crate::wording::names::Names;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,20 +66,20 @@ impl Choice {
         // A proposal can raise the epoch even if it gets no reply, so it is not "ignored".
         let is_proposal = event.message == Some(Kind::Propose);
         let phrase = match self {
-            Self::Ack => Phrase::PracticeAck,
-            Self::Elect if is_proposal => Phrase::PracticeOnlyElect,
-            Self::Elect => Phrase::PracticeElect,
-            Self::ElectThenAck => Phrase::PracticeElectThenAck,
-            Self::Nak => Phrase::PracticeNak,
-            Self::NakThenAck => Phrase::PracticeNakThenAck,
-            Self::NakThenElect => Phrase::PracticeNakThenElect,
-            Self::Count => Phrase::PracticeCount,
-            Self::Win => Phrase::PracticeWin,
-            Self::Follow => Phrase::PracticeFollow,
-            Self::Probe => Phrase::PracticeProbe,
-            Self::Exit => Phrase::PracticeExit,
-            Self::Nothing if is_proposal || event.message.is_none() => Phrase::PracticeSendNothing,
-            Self::Nothing => Phrase::PracticeIgnore,
+            Self::Ack => phrase::PracticeAck,
+            Self::Elect if is_proposal => phrase::PracticeOnlyElect,
+            Self::Elect => phrase::PracticeElect,
+            Self::ElectThenAck => phrase::PracticeElectThenAck,
+            Self::Nak => phrase::PracticeNak,
+            Self::NakThenAck => phrase::PracticeNakThenAck,
+            Self::NakThenElect => phrase::PracticeNakThenElect,
+            Self::Count => phrase::PracticeCount,
+            Self::Win => phrase::PracticeWin,
+            Self::Follow => phrase::PracticeFollow,
+            Self::Probe => phrase::PracticeProbe,
+            Self::Exit => phrase::PracticeExit,
+            Self::Nothing if is_proposal || event.message.is_none() => phrase::PracticeSendNothing,
+            Self::Nothing => phrase::PracticeIgnore,
         };
 
         let peer_name = event.peer.map(|peer| Names { player, lang }.mon(peer)).unwrap_or_default();

@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 
 use monscope_core::mon::Branch;
 use monscope_core::scenario::{Scenario, parse};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::Practice;
 use super::choice::Choice;
 use super::search::{Case, Decision};
+use crate::phrase;
 
 /// The number of different scripts: three peons that can fail, times three pairs of survivors.
 const SCRIPT_COUNT: u64 = 9;
@@ -55,7 +56,7 @@ fn build_scenario(seed: u64, peon: u64) -> Scenario {
         "monitors 5\nlatency 40ms\nat 10s kill {peon}\nat 40s restart {peon}\n\
          at 60s kill {failed}\nat 61s quorum enter {survivor}"
     );
-    Scenario { title: Lang::En.owned(Phrase::PracticeExercise), seed, ..parse(&text).unwrap_or_default() }
+    Scenario { title: Lang::En.owned(phrase::PracticeExercise), seed, ..parse(&text).unwrap_or_default() }
 }
 
 /// Picks one decision for each situation, with few changes of role.

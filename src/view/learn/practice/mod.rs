@@ -19,6 +19,7 @@ use monscope_core::scenario::Scenario;
 use monscope_core::sim::{Event, EventDetail};
 use monscope_core::text::{Lang, LocalizedText, Phrase, stable_hash};
 
+use crate::phrase;
 use choice::Choice;
 use search::Decision;
 
@@ -142,7 +143,7 @@ impl Practice {
 
     /// Says why [`Self::new`] found nothing to ask.
     pub const fn refusal(player: &Player) -> Phrase {
-        if player.scenario().rules_off.is_empty() { Phrase::PracticeNothing } else { Phrase::PracticeNeedsRules }
+        if player.scenario().rules_off.is_empty() { phrase::PracticeNothing } else { phrase::PracticeNeedsRules }
     }
 
     fn starting_at(player: &mut Player, mon: Option<MonId>, start: Time, format: Format) -> Option<Self> {
@@ -326,9 +327,9 @@ impl Practice {
         };
 
         let phrase = match question.chosen {
-            None => Phrase::VerdictRevealed,
-            Some(_) if question.is_right() => Phrase::VerdictCorrect,
-            Some(_) => Phrase::VerdictIncorrect,
+            None => phrase::VerdictRevealed,
+            Some(_) if question.is_right() => phrase::VerdictCorrect,
+            Some(_) => phrase::VerdictIncorrect,
         };
         let summary = phrase
             .with("answer", question.chosen.map(label).unwrap_or_default())
@@ -349,8 +350,8 @@ impl Practice {
     /// Returns "Decision 3 · 2 correct", or the final score.
     pub fn progress(&self) -> LocalizedText {
         let (phrase, number) = match self.shown() {
-            Some(_) => (Phrase::PracticeProgress, self.shown_index + 1),
-            None => (Phrase::PracticeScore, self.questions.len()),
+            Some(_) => (phrase::PracticeProgress, self.shown_index + 1),
+            None => (phrase::PracticeScore, self.questions.len()),
         };
         let correct_count = self.questions.iter().filter(|question| question.is_right()).count();
         phrase.with("n", number as u64).with("right", correct_count as u64)

@@ -15,6 +15,7 @@ use crate::panels::inspect::fields::{FieldChange, fields};
 use crate::panels::why::scores::format_scores;
 use crate::panels::why::values::{EventValues, sender_rank};
 use crate::panels::why::{self, Head};
+use crate::phrase;
 use crate::wording::names::Names;
 
 /// A larger set of monitors is given by its size, so that the state fits beside the choices.
@@ -52,7 +53,7 @@ impl PracticeQuestion {
         let strategy = monitor.elector.modern().map(|elector| elector.logic.strategy);
         let handler = handler_name(event.message, strategy);
         Self {
-            role: with_monitor(Phrase::PracticeRole, event.mon, monitor.rank, names).text(lang),
+            role: with_monitor(phrase::PracticeRole, event.mon, monitor.rank, names).text(lang),
             state: describe_state(names, monitor, event.message),
             needs_variables,
             variables,
@@ -81,9 +82,9 @@ fn with_monitor(phrase: Phrase, mon: Option<MonId>, rank: Option<Rank>, names: N
 fn describe_input(values: EventValues<'_>) -> Head {
     let EventValues { names, event, .. } = values;
     let (before, after) = if event.message.is_some() {
-        with_monitor(Phrase::PracticeMessage, event.peer, sender_rank(values), names).text_around("message", names.lang)
+        with_monitor(phrase::PracticeMessage, event.peer, sender_rank(values), names).text_around("message", names.lang)
     } else {
-        (names.lang.owned(Phrase::PracticeTimeout), String::new())
+        (names.lang.owned(phrase::PracticeTimeout), String::new())
     };
     Head { before, after, ..why::headline(names, event) }
 }
@@ -95,10 +96,10 @@ fn has_row(variables: &[FieldChange], name: &str) -> bool {
 fn list_remarks(variables: &[FieldChange], event: &Event, lang: Lang) -> Vec<&'static str> {
     let mut remarks = Vec::new();
     if has_row(variables, "peer_tracker") {
-        remarks.push(lang.text(Phrase::PracticeScores));
+        remarks.push(lang.text(phrase::PracticeScores));
     }
     if has_row(variables, "stable_peer_tracker") {
-        remarks.push(lang.text(Phrase::PracticeSnapshot));
+        remarks.push(lang.text(phrase::PracticeSnapshot));
     }
     remarks.extend(event.branches().filter_map(sender_remark).map(|phrase| lang.text(phrase)));
     remarks
@@ -111,32 +112,32 @@ fn describe_state(names: Names<'_>, monitor: &Monitor, message: Option<Kind>) ->
     let name = |rank| names.rank(&monitor.monmap, rank).unwrap_or_else(|| "?".to_owned());
     let list = |ranks: RankSet| match ranks.len() {
         0..=MAX_NAMES => lang.list(&ranks.iter().map(name).collect::<Vec<_>>()),
-        count => Phrase::PracticeManyMonitors.with("n", count as u64).text(lang),
+        count => phrase::PracticeManyMonitors.with("n", count as u64).text(lang),
     };
 
     let state = match monitor.state {
         // A probing monitor drops messages, but its election timer can still fire.
-        State::Probing if message.is_some() => Phrase::PracticeProbing.into(),
-        State::Synchronizing if message.is_some() => Phrase::PracticeSynchronizing.into(),
-        State::Leader => Phrase::PracticeLeader.with("mons", list(monitor.quorum)),
-        State::Peon => Phrase::PracticePeon.with("mons", list(monitor.quorum)),
-        _ if elector.electing_me() => Phrase::PracticeCandidate
+        State::Probing if message.is_some() => phrase::PracticeProbing.into(),
+        State::Synchronizing if message.is_some() => phrase::PracticeSynchronizing.into(),
+        State::Leader => phrase::PracticeLeader.with("mons", list(monitor.quorum)),
+        State::Peon => phrase::PracticePeon.with("mons", list(monitor.quorum)),
+        _ if elector.electing_me() => phrase::PracticeCandidate
             .with("mons", list(elector.voters()))
             .with("n", elector.voters().len() as u64)
             .with("total", monitor.monmap.len() as u64),
         _ => match elector.leader_acked() {
-            Some(rank) => Phrase::PracticeVoter.with("mon", name(rank)).with("rank", u64::from(rank.0)),
-            None => Phrase::PracticeUndecided.into(),
+            Some(rank) => phrase::PracticeVoter.with("mon", name(rank)).with("rank", u64::from(rank.0)),
+            None => phrase::PracticeUndecided.into(),
         },
     };
 
     let mut sentences = vec![state.with("epoch", u64::from(elector.epoch())).text(lang)];
     if !elector.participating() {
-        sentences.push(lang.owned(Phrase::PracticeNotParticipating));
+        sentences.push(lang.owned(phrase::PracticeNotParticipating));
     }
     // After a failed election, a monitor that has never been in a quorum probes instead of proposing.
     if message.is_none() && !monitor.has_ever_joined {
-        sentences.push(lang.owned(Phrase::PracticeNeverJoined));
+        sentences.push(lang.owned(phrase::PracticeNeverJoined));
     }
     join_sentences(&sentences)
 }
@@ -162,14 +163,14 @@ const fn handler_name(message: Option<Kind>, strategy: Option<Strategy>) -> &'st
 const fn sender_remark(branch: Branch) -> Option<Phrase> {
     use Branch::*;
     Some(match branch {
-        Gate2 => Phrase::PracticeNoCapability,
-        Dispatch2 | Dispatch5 => Phrase::PracticeUnknownSender,
-        Dispatch3 => Phrase::PracticeOtherFsid,
-        B2Strategy => Phrase::PracticeOtherStrategy,
-        Propose2 | Hack4 | B3Con | B5Con => Phrase::PracticeNoConnectionFeature,
-        Propose3 | Hack5 | B3Mon | B5Mon => Phrase::PracticeNoMonFeature,
-        B3Release => Phrase::PracticeOldRelease,
-        AConn1 => Phrase::PracticeMarkedDown,
+        Gate2 => phrase::PracticeNoCapability,
+        Dispatch2 | Dispatch5 => phrase::PracticeUnknownSender,
+        Dispatch3 => phrase::PracticeOtherFsid,
+        B2Strategy => phrase::PracticeOtherStrategy,
+        Propose2 | Hack4 | B3Con | B5Con => phrase::PracticeNoConnectionFeature,
+        Propose3 | Hack5 | B3Mon | B5Mon => phrase::PracticeNoMonFeature,
+        B3Release => phrase::PracticeOldRelease,
+        AConn1 => phrase::PracticeMarkedDown,
         _ => return None,
     })
 }

@@ -5,6 +5,7 @@ use monscope_core::mon::paxos::Phase;
 use monscope_core::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
 use monscope_core::text::{Lang, Line, LocalizedText, Phrase, Role, decimal, hundredths, thousandths};
 
+use crate::phrase;
 use crate::wording::names::{Names, name};
 use crate::wording::{describe_clock_offset, state_name};
 
@@ -113,7 +114,7 @@ pub(crate) fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: T
 
         let mut line = format_change(lang, old_field, new_field);
         if old_field.storage == Storage::Memory && old_field.name == EPOCH_FIELD && is_epoch_stored {
-            line.push(Role::Plain, lang.text(Phrase::WhyAlsoOnDisk));
+            line.push(Role::Plain, lang.text(phrase::WhyAlsoOnDisk));
         }
         changes.push(FieldChange { name: new_field.name, text: line });
     }
@@ -126,7 +127,7 @@ pub(crate) fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: T
 
 /// Formats a changed field: `3 (mon.d) → 2 (mon.c)`.
 fn format_change(lang: Lang, old_field: &Field, new_field: &Field) -> Line {
-    Phrase::WhyChange.with("before", old_field.text()).with("after", new_field.text()).line(lang)
+    phrase::WhyChange.with("before", old_field.text()).with("after", new_field.text()).line(lang)
 }
 
 fn describe_timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at: Time) -> Option<FieldChange> {
@@ -135,20 +136,20 @@ fn describe_timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Mon
         return None;
     }
 
-    let format_seconds = |span: Span| Phrase::Seconds.with("n", hundredths(span.as_micros())).text(lang);
+    let format_seconds = |span: Span| phrase::Seconds.with("n", hundredths(span.as_micros())).text(lang);
     let old_text = match old_timer.map(|armed| armed.at.since(at)) {
-        None => lang.owned(Phrase::WhyTimerOff),
-        Some(Span::ZERO) => lang.owned(Phrase::WhyTimerOut),
-        Some(remaining) => Phrase::WhyTimerLeft.with("span", format_seconds(remaining)).text(lang),
+        None => lang.owned(phrase::WhyTimerOff),
+        Some(Span::ZERO) => lang.owned(phrase::WhyTimerOut),
+        Some(remaining) => phrase::WhyTimerLeft.with("span", format_seconds(remaining)).text(lang),
     };
     let new_text = match new_timer {
-        None => lang.owned(Phrase::WhyTimerOff),
+        None => lang.owned(phrase::WhyTimerOff),
         Some(armed) => format_seconds(armed.at.since(at)),
     };
 
     Some(FieldChange {
         name: timer_name(timer),
-        text: Phrase::WhyChange.with("before", &old_text).with("after", &new_text).line(lang),
+        text: phrase::WhyChange.with("before", &old_text).with("after", &new_text).line(lang),
     })
 }
 
@@ -211,7 +212,7 @@ impl FieldWriter<'_> {
             Some(rank) => self.names.rank(&self.monitor.monmap, rank),
             // A monitor's own rank of -1 only means that it is not in the monmap, so it gets no annotation.
             None if name == "rank" => None,
-            None => Some(self.translate(Phrase::WhyNobody)),
+            None => Some(self.translate(phrase::WhyNobody)),
         };
 
         let field = self.push_memory(name, value);
@@ -226,15 +227,15 @@ impl FieldWriter<'_> {
     fn write_store(&mut self) {
         let store = &self.monitor.store;
         let parity = match store.election_epoch {
-            0 => Phrase::FieldAbsent,
-            epoch if epoch % 2 == 1 => Phrase::FieldOdd,
-            _ => Phrase::FieldEven,
+            0 => phrase::FieldAbsent,
+            epoch if epoch % 2 == 1 => phrase::FieldOdd,
+            _ => phrase::FieldEven,
         };
         self.push_disk(STORED_EPOCH_FIELD, store.election_epoch).note = self.translate(parity);
         self.push_flag(Storage::Disk, "joined", store.joined);
 
         let map = store.latest_map();
-        let summary = Phrase::FieldMap.with("epoch", u64::from(map.epoch)).with("n", map.len() as u64);
+        let summary = phrase::FieldMap.with("epoch", u64::from(map.epoch)).with("n", map.len() as u64);
         self.push(Storage::Disk, "monmap", Value::Message(summary));
 
         let paxos = &store.paxos;
@@ -244,7 +245,7 @@ impl FieldWriter<'_> {
         let proposer_rank = rank_of_proposal(paxos.accepted_pn);
         let proposer = proposer_rank.and_then(|rank| self.names.rank(&self.monitor.monmap, rank));
         let note =
-            proposer.map_or_else(String::new, |mon| Phrase::FieldPromised.with("mon", &mon).text(self.names.lang));
+            proposer.map_or_else(String::new, |mon| phrase::FieldPromised.with("mon", &mon).text(self.names.lang));
         self.push_disk("accepted_pn", paxos.accepted_pn).note = note;
 
         if let Some(accepted) = &paxos.accepted {
@@ -275,7 +276,7 @@ impl FieldWriter<'_> {
         let monitor = self.monitor;
         self.push_rank("rank", monitor.rank);
         let is_leader_stale = monitor.leader.is_some() && !monitor.state.in_quorum() && monitor.state != State::Down;
-        let note = if is_leader_stale { self.translate(Phrase::FieldStale) } else { String::new() };
+        let note = if is_leader_stale { self.translate(phrase::FieldStale) } else { String::new() };
         self.push_rank("leader", monitor.leader).note = note;
         self.push_ranks("quorum", monitor.quorum);
 
@@ -310,14 +311,14 @@ impl FieldWriter<'_> {
         self.push_ranks("acked_lease", paxos.acked_lease);
 
         let lease = match paxos.lease_expire {
-            Time::ZERO => Phrase::FieldNoLease.into(),
+            Time::ZERO => phrase::FieldNoLease.into(),
             expires_at => {
                 let expires_at = self.monitor.lease_end().unwrap_or(expires_at);
-                Phrase::FieldUntil.with("at", thousandths(expires_at.as_micros()))
+                phrase::FieldUntil.with("at", thousandths(expires_at.as_micros()))
             }
         };
         let is_expired = self.monitor.lease_state(self.names.player.now()) == Some(LeaseState::Expired);
-        let note = if is_expired { self.translate(Phrase::FieldLeaseExpired) } else { String::new() };
+        let note = if is_expired { self.translate(phrase::FieldLeaseExpired) } else { String::new() };
         self.push(Storage::Memory, "lease_expire", Value::Message(lease)).note = note;
 
         if self.monitor.clock != ClockOffset::ZERO {

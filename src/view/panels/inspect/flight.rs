@@ -7,6 +7,7 @@ use monscope_core::text::{Lang, Line, Phrase};
 
 use crate::draw::glyph::{self, Glyph};
 use crate::panels::log;
+use crate::phrase;
 use crate::wording::kind_name;
 
 /// The details shown for a selected message in flight.
@@ -43,7 +44,7 @@ pub fn find(player: &Player, id: u32) -> Option<&Flight> {
 pub fn details(player: &Player, id: u32, lang: Lang) -> Option<MessageDetails> {
     let flight = find(player, id)?;
     let label = message_label(flight, lang);
-    let description = Phrase::FlightWhat
+    let description = phrase::FlightWhat
         .with("message", &label)
         .with("mon", crate::wording::names::name(player, flight.message.from))
         .with("peer", crate::wording::names::name(player, flight.to))
@@ -73,14 +74,14 @@ fn flight_row(player: &Player, flight: &Flight, lang: Lang) -> InFlightRow {
     InFlightRow {
         id: flight.sent_by.get(),
         icon: glyph::of(flight.message.body.kind()),
-        text: Phrase::FlightShort
+        text: phrase::FlightShort
             .with("message", &label)
             .with("from", log::short_name(player, flight.message.from))
             .with("to", log::short_name(player, flight.to))
             .line(lang),
         due: match flight.due {
             Some(arrives_at) => lang.span_fine(arrives_at.since(player.now())),
-            None => lang.owned(Phrase::InspectHeld),
+            None => lang.owned(phrase::InspectHeld),
         },
     }
 }
@@ -94,8 +95,8 @@ fn message_label(flight: &Flight, lang: Lang) -> String {
     let kind = flight.message.body.kind();
     let epoch = shown_epoch(flight);
     let phrase = match epoch {
-        Some(_) => Phrase::LogMessage,
-        None => Phrase::LogMessageAlone,
+        Some(_) => phrase::LogMessage,
+        None => phrase::LogMessageAlone,
     };
     phrase.with("kind", kind_name(kind, lang)).with("epoch", u64::from(epoch.unwrap_or_default())).text(lang)
 }
@@ -115,10 +116,10 @@ fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, St
         let link = player.world().wire().link(flight.message.from, flight.to);
         let is_lossless = player.world().wire().session() == Session::Lossless;
         let is_held_by_cut = is_lossless && link.cut_by.is_some();
-        return describe_waiting(if is_held_by_cut { Phrase::FlightHeldByCut } else { Phrase::FlightHeld });
+        return describe_waiting(if is_held_by_cut { phrase::FlightHeldByCut } else { phrase::FlightHeld });
     };
     if has_arrived(player, flight) {
-        return describe_waiting(Phrase::FlightArrived);
+        return describe_waiting(phrase::FlightArrived);
     }
 
     let future_events = player.upcoming_events(arrives_at);
@@ -128,15 +129,15 @@ fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, St
     };
     let Some(final_event) = future_events.iter().find(is_delivery_or_loss) else {
         // No delivery or loss is foreseen, so a cut link or a paused receiver will delay the message.
-        return describe_waiting(Phrase::FlightWillWait);
+        return describe_waiting(phrase::FlightWillWait);
     };
 
     let time_left_text = lang.span_fine(final_event.at.since(player.now()));
     let outcome = log::outcome(player, final_event, lang);
     let phrase = match (final_event.kind, outcome.is_empty()) {
-        (EventKind::Drop, _) => Phrase::FlightLost,
-        (_, true) => Phrase::FlightLands,
-        (_, false) => Phrase::FlightLandsAnd,
+        (EventKind::Drop, _) => phrase::FlightLost,
+        (_, true) => phrase::FlightLands,
+        (_, false) => phrase::FlightLandsAnd,
     };
     (phrase.with("left", &time_left_text).with("what", &outcome).text(lang), log::branches(final_event))
 }

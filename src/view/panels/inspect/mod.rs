@@ -13,6 +13,7 @@ use monscope_core::text::{Lang, Line, Phrase, Role, Tone, decimal, hundredths};
 
 use super::log::is_essential;
 use crate::draw::glyph::{self, Glyph};
+use crate::phrase;
 use crate::wording::names::Names;
 use crate::wording::{kind_name, state_name, to_ten_thousandths};
 use fields::{Storage, TrackedField, timer_name};
@@ -177,11 +178,11 @@ impl Inspector<'_> {
     fn summary(&self) -> Line {
         let spec = self.player().scenario().monitors.get(self.monitor.id.index());
         let state = if self.monitor.elector.electing_me() && self.monitor.state == State::Electing {
-            self.lang.text(Phrase::StateCandidate)
+            self.lang.text(phrase::StateCandidate)
         } else {
             state_name(self.monitor.state, self.lang)
         };
-        Phrase::InspectAbout
+        phrase::InspectAbout
             .with("rank", self.rank_label())
             .with("addr", spec.map_or("", |spec| &spec.addr))
             .with("state", state)
@@ -219,9 +220,9 @@ impl Inspector<'_> {
         let believed = self.believed_leader();
         let actual = self.actual_leader().map(|leader| leader.id);
         let label = |leader: Option<MonId>| {
-            leader.map_or_else(|| self.lang.owned(Phrase::InspectNone), |mon| self.names.mon(mon))
+            leader.map_or_else(|| self.lang.owned(phrase::InspectNone), |mon| self.names.mon(mon))
         };
-        self.build_belief(Phrase::InspectLeader, believed == actual, label(believed), &label(actual), "")
+        self.build_belief(phrase::InspectLeader, believed == actual, label(believed), &label(actual), "")
     }
 
     fn believed_leader(&self) -> Option<MonId> {
@@ -252,8 +253,8 @@ impl Inspector<'_> {
         let believed = member_names(self.monitor);
         let actual = self.actual_leader().and_then(member_names);
 
-        let label = |names: Option<String>| names.unwrap_or_else(|| self.lang.owned(Phrase::InspectNone));
-        self.build_belief(Phrase::InspectQuorum, believed == actual, label(believed), &label(actual), "")
+        let label = |names: Option<String>| names.unwrap_or_else(|| self.lang.owned(phrase::InspectNone));
+        self.build_belief(phrase::InspectQuorum, believed == actual, label(believed), &label(actual), "")
     }
 
     fn epoch_belief(&self) -> Belief {
@@ -266,11 +267,11 @@ impl Inspector<'_> {
             .filter(|monitor| monitor.elector.epoch() == max_epoch)
             .map(|monitor| self.names.mon(monitor.id))
             .collect();
-        let suffix = Phrase::InspectAt.with("mons", self.lang.list(&mons_at_max_epoch)).text(self.lang);
+        let suffix = phrase::InspectAt.with("mons", self.lang.list(&mons_at_max_epoch)).text(self.lang);
 
         let own_epoch = self.monitor.elector.epoch();
         self.build_belief(
-            Phrase::InspectEpoch,
+            phrase::InspectEpoch,
             own_epoch == max_epoch,
             decimal(own_epoch.into()),
             &decimal(max_epoch.into()),
@@ -280,7 +281,7 @@ impl Inspector<'_> {
 
     fn votes_belief(&self) -> Belief {
         let vote_count = self.monitor.elector.voters().len();
-        let believed_votes = Phrase::InspectVotesOf
+        let believed_votes = phrase::InspectVotesOf
             .with("votes", vote_count as u64)
             .with("need", self.monitor.votes_needed() as u64)
             .text(self.lang);
@@ -289,12 +290,12 @@ impl Inspector<'_> {
         let actual_votes = if former_voters.is_empty() {
             believed_votes.clone()
         } else {
-            Phrase::InspectMoved
+            phrase::InspectMoved
                 .with("votes", (vote_count - former_voters.len()) as u64)
                 .with("mons", self.lang.list(&former_voters))
                 .text(self.lang)
         };
-        self.build_belief(Phrase::InspectVotes, former_voters.is_empty(), believed_votes, &actual_votes, "")
+        self.build_belief(phrase::InspectVotes, former_voters.is_empty(), believed_votes, &actual_votes, "")
     }
 
     /// Names the peers whose acks the candidate has counted, but that are no longer voting for it.
@@ -324,7 +325,7 @@ impl Inspector<'_> {
             let field = tracked.field;
             let note = match previous {
                 Some(previous) => {
-                    Phrase::InspectWas.with("was", &previous.value).with("ago", &elapsed_text).text(self.lang)
+                    phrase::InspectWas.with("was", &previous.value).with("ago", &elapsed_text).text(self.lang)
                 }
                 None if field.note.is_empty() => field.monitor_name,
                 None => field.note,
@@ -345,12 +346,12 @@ impl Inspector<'_> {
     fn countdown(&self, timer: Timer) -> Countdown {
         let name = timer_name(timer);
         let Some(armed) = self.monitor.armed(timer) else {
-            return Countdown { name, remaining: None, text: self.lang.owned(Phrase::InspectOff) };
+            return Countdown { name, remaining: None, text: self.lang.owned(phrase::InspectOff) };
         };
 
         let remaining_us = armed.at.since(self.now()).as_micros();
         let permille_left = (remaining_us * 1_000 / armed.length.as_micros().max(1)).min(1_000);
-        let text = Phrase::InspectLeft
+        let text = phrase::InspectLeft
             .with("left", hundredths(remaining_us))
             .with("length", self.lang.span_whole(armed.length))
             .text(self.lang);
@@ -371,7 +372,7 @@ impl Inspector<'_> {
         let rows = flights.iter().map(|flight| self.flight_row(flight, &future_events)).collect();
 
         let incoming_count = flights.iter().filter(|flight| flight.to == mon).count();
-        let count_label = Phrase::InspectWireCount
+        let count_label = phrase::InspectWireCount
             .with("n", incoming_count as u64)
             .with("mon", self.names.mon(mon))
             .with("own", (flights.len() - incoming_count) as u64)
@@ -383,7 +384,7 @@ impl Inspector<'_> {
         let kind = flight.message.body.kind();
         let is_outgoing = flight.to != self.monitor.id;
         let (phrase, peer) =
-            if is_outgoing { (Phrase::InspectGoing, flight.to) } else { (Phrase::InspectComing, flight.message.from) };
+            if is_outgoing { (phrase::InspectGoing, flight.to) } else { (phrase::InspectComing, flight.message.from) };
         let epoch = shown_epoch(flight).map_or_else(String::new, |epoch| decimal(epoch.into()));
         let text = phrase
             .with("kind", kind_name(kind, self.lang))
@@ -396,9 +397,9 @@ impl Inspector<'_> {
         let arrival_text = match flight.due {
             Some(arrives_at) => {
                 let remaining = self.lang.span_fine(arrives_at.since(self.now()));
-                Phrase::InspectDue.with("left", &remaining).text(self.lang)
+                phrase::InspectDue.with("left", &remaining).text(self.lang)
             }
-            None => self.lang.owned(Phrase::InspectHeld),
+            None => self.lang.owned(phrase::InspectHeld),
         };
 
         MessageRow {

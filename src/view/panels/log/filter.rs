@@ -4,6 +4,8 @@ use monscope_core::mon::{Branch, Kind, MonId, Timer};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::Phrase;
 
+use crate::phrase;
+
 const PAXOS_MESSAGES: [Kind; 7] =
     [Kind::Collect, Kind::Last, Kind::Begin, Kind::Accept, Kind::Commit, Kind::Lease, Kind::LeaseAck];
 const PAXOS_TIMERS: [Timer; 5] =
@@ -47,16 +49,16 @@ impl Kinds {
 
     pub const fn phrase(self) -> Phrase {
         match self {
-            Self::Essential => Phrase::LogEssential,
-            Self::All => Phrase::LogAll,
-            Self::Elections => Phrase::LogElections,
-            Self::Probes => Phrase::LogProbes,
-            Self::Paxos => Phrase::LogPaxos,
-            Self::Sync => Phrase::LogSync,
-            Self::Timers => Phrase::LogTimers,
-            Self::Dropped => Phrase::LogThrownAway,
-            Self::Epochs => Phrase::LogEpochs,
-            Self::Actions => Phrase::LogDeeds,
+            Self::Essential => phrase::LogEssential,
+            Self::All => phrase::LogAll,
+            Self::Elections => phrase::LogElections,
+            Self::Probes => phrase::LogProbes,
+            Self::Paxos => phrase::LogPaxos,
+            Self::Sync => phrase::LogSync,
+            Self::Timers => phrase::LogTimers,
+            Self::Dropped => phrase::LogThrownAway,
+            Self::Epochs => phrase::LogEpochs,
+            Self::Actions => phrase::LogDeeds,
         }
     }
 

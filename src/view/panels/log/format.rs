@@ -8,6 +8,7 @@ use monscope_core::sim::{Event, EventId, EventKind, Loss, MonSpec};
 use monscope_core::text::{Lang, Line, Phrase, Role, thousandths};
 
 use crate::draw::glyph::{self, Glyph, Paint};
+use crate::phrase;
 use crate::wording::action_text::{ActionForm, describe_action};
 use crate::wording::names::{Names, name};
 use crate::wording::{kind_name, outcome_template, state_name, timer_phrase};
@@ -35,16 +36,16 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
     let mut description = formatter.describe_event();
     let outcome = formatter.describe_outcome();
     if !outcome.is_empty() {
-        description.append(&Phrase::LogOutcome.with("what", &outcome).line(lang));
+        description.append(&phrase::LogOutcome.with("what", &outcome).line(lang));
     }
     if event.kind.is_handled() && event.epoch != event.epoch_before && event.epoch_before > 0 {
         let epoch_change =
-            Phrase::LogEpoch.with("before", u64::from(event.epoch_before)).with("after", u64::from(event.epoch));
+            phrase::LogEpoch.with("before", u64::from(event.epoch_before)).with("after", u64::from(event.epoch));
         description.push(Role::Dim, &epoch_change.text(lang));
     }
 
     LogLine {
-        at: Phrase::LogAt.with("at", thousandths(event.at.as_micros())).text(lang),
+        at: phrase::LogAt.with("at", thousandths(event.at.as_micros())).text(lang),
         event: event.id,
         mon: event.mon.map(|mon| (short_name(player, mon), state_after(event))),
         icon: icon(event),
@@ -62,7 +63,7 @@ pub(crate) fn summary(player: &Player, event: &Event, lang: Lang) -> String {
     if outcome.is_empty() {
         return description;
     }
-    Phrase::WhyWithOutcome.with("what", description).with("outcome", outcome).text(lang)
+    phrase::WhyWithOutcome.with("what", description).with("outcome", outcome).text(lang)
 }
 
 /// Briefly describes an event's outcome.
@@ -111,7 +112,7 @@ pub(crate) fn message(lang: Lang, event: &Event) -> String {
         return String::new();
     };
     let shows_epoch = glyph::shows_epoch(kind) && event.message_epoch > 0;
-    let phrase = if shows_epoch { Phrase::LogMessage } else { Phrase::LogMessageAlone };
+    let phrase = if shows_epoch { phrase::LogMessage } else { phrase::LogMessageAlone };
     phrase.with("kind", kind_name(kind, lang)).with("epoch", u64::from(event.message_epoch)).text(lang)
 }
 
@@ -164,14 +165,14 @@ impl EventFormatter<'_> {
         let phrase = match event.kind {
             EventKind::User => return self.describe_action(),
             EventKind::Timer => return self.describe_timer(),
-            EventKind::Boot => Phrase::LogBoots,
+            EventKind::Boot => phrase::LogBoots,
             EventKind::Command => self.command_phrase(),
-            EventKind::Write => Phrase::LogWrites,
-            EventKind::Deliver => Phrase::LogGot,
-            EventKind::Drop => Phrase::LogDropped,
-            EventKind::Victory => Phrase::LogVictory,
-            EventKind::Exit => Phrase::LogExits,
-            EventKind::Abort => Phrase::LogAborted,
+            EventKind::Write => phrase::LogWrites,
+            EventKind::Deliver => phrase::LogGot,
+            EventKind::Drop => phrase::LogDropped,
+            EventKind::Victory => phrase::LogVictory,
+            EventKind::Exit => phrase::LogExits,
+            EventKind::Abort => phrase::LogAborted,
             EventKind::Violation => return self.describe_violation(),
             EventKind::Timecheck => return timecheck(self.player, event, self.lang),
             EventKind::Send | EventKind::State | EventKind::Epoch => return Line::default(),
@@ -192,13 +193,13 @@ impl EventFormatter<'_> {
     fn command_phrase(&self) -> Phrase {
         let took_branch = |branch| has_branch(self.event, branch);
         if took_branch(Branch::Exit1) {
-            Phrase::LogExit
+            phrase::LogExit
         } else if took_branch(Branch::Enter2) {
-            Phrase::LogEnter
+            phrase::LogEnter
         } else if took_branch(Branch::Shutdown) {
-            Phrase::LogShutdown
+            phrase::LogShutdown
         } else {
-            Phrase::LogAsked
+            phrase::LogAsked
         }
     }
 
@@ -210,8 +211,8 @@ impl EventFormatter<'_> {
         let name_of = |id: &MonId| monitors.get(id.index()).map_or("?", |spec| spec.name.as_str());
         let description = describe_action(&script_entry.action, &name_of, ActionForm::Command, self.lang);
         let phrase = match script_entry.by {
-            By::User => Phrase::LogYou,
-            By::Author => Phrase::LogScript,
+            By::User => phrase::LogYou,
+            By::Author => phrase::LogScript,
         };
         phrase.with("what", &description).line(self.lang)
     }
@@ -230,7 +231,7 @@ impl EventFormatter<'_> {
     fn describe_violation(&self) -> Line {
         let Some(property) = self.event.violated_property() else { return Line::default() };
         let explanation = self.lang.violation(property, self.event.is_due_to_duplicate());
-        Phrase::LogViolation.with("what", property.id()).with("why", explanation).line(self.lang)
+        phrase::LogViolation.with("what", property.id()).with("why", explanation).line(self.lang)
     }
 
     /// Briefly describes the event's outcome.
@@ -248,7 +249,7 @@ impl EventFormatter<'_> {
             return self.describe_vote_count();
         }
         if self.was_election_canceled(branch) {
-            return self.lang.owned(Phrase::OutcomeNotParticipating);
+            return self.lang.owned(phrase::OutcomeNotParticipating);
         }
 
         let state = state_name(self.event.state_before, self.lang);
@@ -273,7 +274,7 @@ impl EventFormatter<'_> {
     fn describe_vote_count(&self) -> String {
         let (vote_count, member_count) = self.event.vote_tally();
         let needed = self.player.world().rules_off().votes_needed(member_count as usize);
-        let phrase = if vote_count == member_count { Phrase::OutcomeVoteAll } else { Phrase::OutcomeVoteMore };
+        let phrase = if vote_count == member_count { phrase::OutcomeVoteAll } else { phrase::OutcomeVoteMore };
         phrase.with("votes", u64::from(vote_count)).with("need", needed as u64).text(self.lang)
     }
 }
@@ -281,7 +282,7 @@ impl EventFormatter<'_> {
 /// Describes the result of a time check: the monitors with clock skew, if any.
 pub fn timecheck(player: &Player, event: &Event, lang: Lang) -> Line {
     let names: Vec<String> = event.skewed().map(|mon| Names { player, lang }.mon(mon)).collect();
-    let phrase = if names.is_empty() { Phrase::LogSkewNone } else { Phrase::LogSkewFound };
+    let phrase = if names.is_empty() { phrase::LogSkewNone } else { phrase::LogSkewFound };
     phrase.with("mons", lang.list(&names)).line(lang)
 }
 
@@ -291,12 +292,12 @@ fn has_branch(event: &Event, branch: Branch) -> bool {
 
 const fn loss_phrase(loss: Loss) -> Phrase {
     match loss {
-        Loss::PeerDown => Phrase::LostPeerDown,
-        Loss::EndDied => Phrase::LostEndDied,
-        Loss::SessionDropped => Phrase::LostSession,
-        Loss::Network => Phrase::LostNetwork,
-        Loss::Cut => Phrase::LostCut,
-        Loss::StaleSession => Phrase::LostStale,
-        Loss::Action => Phrase::LostByHand,
+        Loss::PeerDown => phrase::LostPeerDown,
+        Loss::EndDied => phrase::LostEndDied,
+        Loss::SessionDropped => phrase::LostSession,
+        Loss::Network => phrase::LostNetwork,
+        Loss::Cut => phrase::LostCut,
+        Loss::StaleSession => phrase::LostStale,
+        Loss::Action => phrase::LostByHand,
     }
 }

@@ -8,6 +8,7 @@ use monscope_core::text::{Lang, Line, Phrase, Role, thousandths};
 use super::rounds::MAX_ROUNDS;
 use super::rows::{DeliveryOutcome, GapEnd, Message, MessageFamily, MonitorSet, Row, RowContent, Sequence};
 use crate::draw::glyph;
+use crate::phrase;
 use crate::wording::action_text::ActionForm;
 use crate::wording::{action_text, kind_name};
 
@@ -27,12 +28,12 @@ impl<'a> Labels<'a> {
     }
 
     pub(crate) fn full_name(self, monitor: MonId) -> String {
-        Phrase::Mon.with("mon", self.short_name(monitor)).text(self.lang)
+        phrase::Mon.with("mon", self.short_name(monitor)).text(self.lang)
     }
 
     fn name_list(self, monitors: &MonitorSet) -> String {
         if monitors.len() > MAX_LISTED_NAMES {
-            return self.count_text(Phrase::SequenceMonitors, monitors.len());
+            return self.count_text(phrase::SequenceMonitors, monitors.len());
         }
         self.lang.list(&monitors.iter().map(|monitor| self.full_name(*monitor)).collect::<Vec<_>>())
     }
@@ -42,7 +43,7 @@ impl<'a> Labels<'a> {
     }
 
     pub(crate) fn format_time(self, at: Time) -> String {
-        Phrase::Seconds.with("n", thousandths(at.as_micros())).text(self.lang)
+        phrase::Seconds.with("n", thousandths(at.as_micros())).text(self.lang)
     }
 
     pub(crate) fn action_text(self, action: &Action) -> String {
@@ -50,7 +51,7 @@ impl<'a> Labels<'a> {
     }
 
     pub(crate) fn exit_label(self, monitor: MonId) -> String {
-        Phrase::SequenceExit.with("mon", self.full_name(monitor)).text(self.lang)
+        phrase::SequenceExit.with("mon", self.full_name(monitor)).text(self.lang)
     }
 
     /// Returns a message's label, such as `propose 5`, or `29 × ack 5` for merged acks.
@@ -66,14 +67,14 @@ impl<'a> Labels<'a> {
         let text = match end {
             GapEnd::Timer { monitor, timer, missing_voters } => {
                 let phrase =
-                    if missing_voters.is_empty() { Phrase::SequenceGapTimer } else { Phrase::SequenceGapVotes };
+                    if missing_voters.is_empty() { phrase::SequenceGapTimer } else { phrase::SequenceGapVotes };
                 let phrase = phrase.with("mon", self.full_name(*monitor)).with("timer", timer_name(*timer));
                 phrase.with("missing", self.name_list(missing_voters))
             }
-            GapEnd::Arrival(monitor, kind) => Phrase::SequenceGapArrival
+            GapEnd::Arrival(monitor, kind) => phrase::SequenceGapArrival
                 .with("mon", self.full_name(*monitor))
                 .with("kind", kind_name(*kind, self.lang)),
-            GapEnd::Other => Phrase::SequenceGapOther.into(),
+            GapEnd::Other => phrase::SequenceGapOther.into(),
         };
 
         let mut line = Line::default();
@@ -97,24 +98,24 @@ impl<'a> Labels<'a> {
         let counts_text = counts.join(", ");
         match family {
             MessageFamily::Probe => counts_text,
-            MessageFamily::Paxos => Phrase::SequencePaxos.with("counts", counts_text).text(self.lang),
-            MessageFamily::OtherCandidates => Phrase::SequenceOtherVotes.with("counts", counts_text).text(self.lang),
+            MessageFamily::Paxos => phrase::SequencePaxos.with("counts", counts_text).text(self.lang),
+            MessageFamily::OtherCandidates => phrase::SequenceOtherVotes.with("counts", counts_text).text(self.lang),
         }
     }
 
     /// Returns the part of a group's label for one kind of message, such as `16 probes (4 lost)`.
     fn kind_count(self, kind: Kind, outcomes: &[DeliveryOutcome]) -> String {
         let phrase = match (kind, outcomes.len()) {
-            (Kind::Probe, 2..) => Phrase::SequenceProbes,
-            (Kind::ProbeReply, 2..) => Phrase::SequenceReplies,
-            _ => Phrase::SequenceCount,
+            (Kind::Probe, 2..) => phrase::SequenceProbes,
+            (Kind::ProbeReply, 2..) => phrase::SequenceReplies,
+            _ => phrase::SequenceCount,
         };
         let mut text =
             phrase.with("count", outcomes.len() as u64).with("kind", kind_name(kind, self.lang)).text(self.lang);
 
         for (outcome, phrase) in [
-            (DeliveryOutcome::Lost, Phrase::SequenceLostCount),
-            (DeliveryOutcome::Undelivered, Phrase::SequenceHeldCount),
+            (DeliveryOutcome::Lost, phrase::SequenceLostCount),
+            (DeliveryOutcome::Undelivered, phrase::SequenceHeldCount),
         ] {
             let count = outcomes.iter().filter(|other| **other == outcome).count();
             if count > 0 {
@@ -126,7 +127,7 @@ impl<'a> Labels<'a> {
 
     pub(crate) fn quorum_label(self, members: &MonitorSet) -> String {
         let names: Vec<_> = members.iter().map(|member| self.short_name(*member)).collect();
-        Phrase::SequenceQuorum.with("mons", names.join(" ")).text(self.lang)
+        phrase::SequenceQuorum.with("mons", names.join(" ")).text(self.lang)
     }
 
     /// Returns the footnotes that list what the diagram omits.
@@ -137,15 +138,15 @@ impl<'a> Labels<'a> {
             notes.push(notice.text(self.lang));
         }
         if sequence.omits_earlier_rounds {
-            notes.push(self.count_text(Phrase::SequenceOmitsEarlier, MAX_ROUNDS));
+            notes.push(self.count_text(phrase::SequenceOmitsEarlier, MAX_ROUNDS));
         }
         if sequence.is_truncated {
-            notes.push(self.lang.owned(Phrase::SequenceTruncated));
+            notes.push(self.lang.owned(phrase::SequenceTruncated));
         } else if sequence.omits_later_rounds {
-            notes.push(self.count_text(Phrase::SequenceOmitsLater, MAX_ROUNDS));
+            notes.push(self.count_text(phrase::SequenceOmitsLater, MAX_ROUNDS));
         }
         if !sequence.hidden_monitors.is_empty() {
-            notes.push(Phrase::SequenceHidden.with("mons", self.name_list(&sequence.hidden_monitors)).text(self.lang));
+            notes.push(phrase::SequenceHidden.with("mons", self.name_list(&sequence.hidden_monitors)).text(self.lang));
         }
         notes
     }
@@ -168,9 +169,9 @@ impl<'a> Labels<'a> {
         // Merged acks all have the same receiver, so their summary counts the losses instead.
         if !message.is_merged() {
             for (outcome, phrase) in [
-                (DeliveryOutcome::Lost, Phrase::SequenceLostTo),
-                (DeliveryOutcome::Undelivered, Phrase::SequenceHeldTo),
-                (DeliveryOutcome::Unanswered, Phrase::SequenceNoAckFrom),
+                (DeliveryOutcome::Lost, phrase::SequenceLostTo),
+                (DeliveryOutcome::Undelivered, phrase::SequenceHeldTo),
+                (DeliveryOutcome::Unanswered, phrase::SequenceNoAckFrom),
             ] {
                 let transfers = message.transfers.iter().filter(|transfer| transfer.outcome == outcome);
                 let receivers: MonitorSet = transfers.map(|transfer| transfer.to).collect();
@@ -181,7 +182,7 @@ impl<'a> Labels<'a> {
         }
 
         if let Some(votes) = &message.votes {
-            let vote_count = Phrase::SequenceVotes
+            let vote_count = phrase::SequenceVotes
                 .with("count", votes.voters.len() as u64)
                 .with("total", votes.eligible_voters.len() as u64)
                 .with("needed", votes.needed as u64);
@@ -194,7 +195,7 @@ impl<'a> Labels<'a> {
     fn message_summary(self, message: &Message) -> String {
         let senders = message.transfers.iter().map(|transfer| transfer.from).chain([message.sender]).collect();
         let receivers = message.transfers.iter().map(|transfer| transfer.to).collect();
-        let phrase = if message.transfers.is_empty() { Phrase::SequenceWinsAlone } else { Phrase::SequenceSends };
+        let phrase = if message.transfers.is_empty() { phrase::SequenceWinsAlone } else { phrase::SequenceSends };
         let summary = phrase
             .with("from", self.name_list(&senders))
             .with("message", self.message_text(message))
@@ -203,29 +204,29 @@ impl<'a> Labels<'a> {
 
         let lost_count = message.transfers.iter().filter(|transfer| transfer.outcome == DeliveryOutcome::Lost).count();
         if message.is_merged() && lost_count > 0 {
-            Phrase::SequenceLostCount.with("messages", summary).with("count", lost_count as u64).text(self.lang)
+            phrase::SequenceLostCount.with("messages", summary).with("count", lost_count as u64).text(self.lang)
         } else {
             summary
         }
     }
 
     fn with_timestamp(self, at: Time, text: String) -> String {
-        Phrase::SequenceRow.with("at", self.format_time(at)).with("text", text).text(self.lang)
+        phrase::SequenceRow.with("at", self.format_time(at)).with("text", text).text(self.lang)
     }
 }
 
 const fn timer_name(timer: Timer) -> Phrase {
     match timer {
-        Timer::Probe => Phrase::SequenceTimerProbe,
-        Timer::Election => Phrase::TimerElection,
-        Timer::Collect => Phrase::SequenceTimerCollect,
-        Timer::LeaseRenew => Phrase::SequenceTimerRenew,
-        Timer::LeaseAck => Phrase::SequenceTimerLeaseAck,
-        Timer::LeaseTimeout => Phrase::SequenceTimerLease,
-        Timer::Accept => Phrase::SequenceTimerAccept,
-        Timer::Sync => Phrase::SequenceTimerSync,
-        Timer::Ping => Phrase::SequenceTimerPing,
-        Timer::Recovery => Phrase::SequenceTimerRecovery,
-        Timer::OsdGrace => Phrase::SequenceTimerOsdGrace,
+        Timer::Probe => phrase::SequenceTimerProbe,
+        Timer::Election => phrase::TimerElection,
+        Timer::Collect => phrase::SequenceTimerCollect,
+        Timer::LeaseRenew => phrase::SequenceTimerRenew,
+        Timer::LeaseAck => phrase::SequenceTimerLeaseAck,
+        Timer::LeaseTimeout => phrase::SequenceTimerLease,
+        Timer::Accept => phrase::SequenceTimerAccept,
+        Timer::Sync => phrase::SequenceTimerSync,
+        Timer::Ping => phrase::SequenceTimerPing,
+        Timer::Recovery => phrase::SequenceTimerRecovery,
+        Timer::OsdGrace => phrase::SequenceTimerOsdGrace,
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use monscope_core::mon::{Kind, MonId, State, Time};
 use monscope_core::sim::Action;
-use monscope_core::text::{Lang, Line, Phrase, Role, Tone, escape_xml};
+use monscope_core::text::{Lang, Line, Role, Tone, escape_xml};
 
 use super::labels::Labels;
 use super::lanes::{Lane, LaneRole, Lanes};
@@ -12,6 +12,7 @@ use super::messages::{ArrowPainter, outcome_mark};
 use super::rows::{DeliveryOutcome, MessageFamily, MonitorSet, Row, RowContent, Sequence, SequenceTarget};
 use crate::draw::text_width::{text_width, truncate_start, wrapped};
 use crate::draw::{Anchor, Form, Palette, Pen, Picture, Shape, TextStyle, glyph, svg};
+use crate::phrase;
 
 const MIN_WIDTH: f32 = 300.0;
 /// The minimum diagram width at which times and phase names are shown.
@@ -126,7 +127,7 @@ impl SequenceLayout {
 
     /// Renders the diagram as an SVG file that includes a description for screen readers.
     pub fn to_svg(&self, run_title: &str, lang: Lang, palette: &Palette) -> String {
-        let title = Phrase::SequenceFileTitle.with("title", run_title).text(lang);
+        let title = phrase::SequenceFileTitle.with("title", run_title).text(lang);
         let picture = Picture::new(self.size, title, [&self.header[..], &self.body].concat());
         let lines = self.areas.iter().map(|area| &area.description).chain(&self.footnotes);
         let description = lines.map(|line| escape_xml(line)).collect::<Vec<_>>().join("\n");
@@ -192,9 +193,9 @@ impl DiagramBuilder<'_> {
     fn lane_heading(&self, lane: &Lane) -> String {
         let full_name = match (lane.sole_member(), lane.role) {
             (Some(monitor), _) => self.labels.full_name(monitor),
-            (_, LaneRole::Voter) => self.labels.count_text(Phrase::SequenceVoters, lane.members.len()),
-            (_, LaneRole::Down) => self.labels.count_text(Phrase::SequenceDown, lane.members.len()),
-            _ => self.labels.count_text(Phrase::SequenceOthers, lane.members.len()),
+            (_, LaneRole::Voter) => self.labels.count_text(phrase::SequenceVoters, lane.members.len()),
+            (_, LaneRole::Down) => self.labels.count_text(phrase::SequenceDown, lane.members.len()),
+            _ => self.labels.count_text(phrase::SequenceOthers, lane.members.len()),
         };
         let distance_to_edge = lane.x.min(self.width - lane.x);
         let max_width = (self.lanes.spacing - 4.0).min(2.0 * distance_to_edge);
@@ -214,7 +215,7 @@ impl DiagramBuilder<'_> {
         let Some(monitor) = lane.sole_member() else { return Line::plain("…") };
         match self.labels.sequence.participants[monitor.index()].rank {
             Some(rank) => Line::plain(rank.to_string()),
-            None => self.labels.lang.plain(Phrase::PageNone),
+            None => self.labels.lang.plain(phrase::PageNone),
         }
     }
 
@@ -284,7 +285,7 @@ impl DiagramBuilder<'_> {
         ];
 
         let style = TextStyle::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle);
-        let epoch_label = self.labels.lang.text(Phrase::SequenceEpoch);
+        let epoch_label = self.labels.lang.text(phrase::SequenceEpoch);
         if self.is_wide {
             let text = format!("{epoch_label} {epoch}");
             let width = self.measure_text(&text, true) + 16.0;
@@ -372,7 +373,7 @@ impl DiagramBuilder<'_> {
 
         if message_indices.len() > MAX_EXPANDED_MESSAGES {
             let omitted_count = message_indices.len() - MAX_EXPANDED_MESSAGES;
-            self.draw_gap(&Line::plain(self.labels.count_text(Phrase::SequenceMoreRows, omitted_count)));
+            self.draw_gap(&Line::plain(self.labels.count_text(phrase::SequenceMoreRows, omitted_count)));
         }
     }
 
@@ -392,7 +393,7 @@ impl DiagramBuilder<'_> {
         self.shapes.push(Shape::circle(Pen::fill("bg").outlined("fault", 1.0), (x, y), 9.0));
         self.shapes.push(Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]));
 
-        let text = self.labels.lang.plain(Phrase::SequenceKilled);
+        let text = self.labels.lang.plain(phrase::SequenceKilled);
         let fits_on_right = x + 13.0 + self.measure_text(&text.text(), true) <= self.right;
         let (x, anchor) = if fits_on_right { (x + 13.0, Anchor::Start) } else { (x - 13.0, Anchor::End) };
         self.draw_text(vec![text], x, y - 8.0, TextStyle::new("fault-ink", FONT_SIZE).weight(600).anchor(anchor));
@@ -433,7 +434,7 @@ impl DiagramBuilder<'_> {
         let full_text = self.labels.quorum_label(members);
         let full_text_fits = self.measure_text(&full_text, true) + PILL_PADDING <= self.right - self.left;
         let text =
-            if full_text_fits { full_text } else { self.labels.count_text(Phrase::SequenceQuorumOf, members.len()) };
+            if full_text_fits { full_text } else { self.labels.count_text(phrase::SequenceQuorumOf, members.len()) };
         self.draw_pill(&text, members, &[Pen::fill("bg"), Pen::fill("leader").opacity(0.2)], "leader-ink")
     }
 
@@ -489,14 +490,14 @@ impl DiagramBuilder<'_> {
     fn draw_legend(&mut self) {
         let Labels { sequence, lang } = self.labels;
         let mut entries = vec![
-            (None, Phrase::SequenceSent),
-            (Some(DeliveryOutcome::Received), Phrase::SequenceReceived),
-            (Some(DeliveryOutcome::Unanswered), Phrase::SequenceNoAck),
-            (Some(DeliveryOutcome::Lost), Phrase::SequenceLost),
+            (None, phrase::SequenceSent),
+            (Some(DeliveryOutcome::Received), phrase::SequenceReceived),
+            (Some(DeliveryOutcome::Unanswered), phrase::SequenceNoAck),
+            (Some(DeliveryOutcome::Lost), phrase::SequenceLost),
         ];
         let mut transfers = sequence.messages.iter().flat_map(|message| &message.transfers);
         if transfers.any(|transfer| transfer.outcome == DeliveryOutcome::Undelivered) {
-            entries.push((Some(DeliveryOutcome::Undelivered), Phrase::SequenceHeld));
+            entries.push((Some(DeliveryOutcome::Undelivered), phrase::SequenceHeld));
         }
 
         let mut x = LEGEND_MARGIN;
@@ -516,7 +517,7 @@ impl DiagramBuilder<'_> {
 
     /// Writes the note on the order of the rows, and the footnotes.
     fn draw_notes(&mut self) {
-        let order_note = self.labels.lang.owned(Phrase::SequenceOrder);
+        let order_note = self.labels.lang.owned(phrase::SequenceOrder);
         for note in [order_note].into_iter().chain(self.labels.footnotes()) {
             let lines = self.wrap_text(&Line::plain(note), self.width - 2.0 * LEGEND_MARGIN);
             let height = LINE_HEIGHT * lines.len() as f32;

@@ -4,11 +4,12 @@ use monscope_core::mon::branches::VOTE;
 use monscope_core::mon::{Branch, Timer};
 use monscope_core::player::Player;
 use monscope_core::sim::{Event, EventId, EventKind};
-use monscope_core::text::{Lang, Phrase, thousandths};
+use monscope_core::text::{Lang, thousandths};
 
 use super::subject;
 use crate::draw::glyph::Glyph;
 use crate::panels::log;
+use crate::phrase;
 use crate::wording::names::Names;
 
 /// The maximum length of a chain of causes.
@@ -194,7 +195,7 @@ fn cause_entry(names: Names<'_>, event: &Event, prevented_message: bool) -> Caus
     let lang = names.lang;
     Cause {
         event: event.id,
-        at: Phrase::LogAt.with("at", thousandths(event.at.as_micros())).text(lang),
+        at: phrase::LogAt.with("at", thousandths(event.at.as_micros())).text(lang),
         icon: log::icon(event),
         text: describe_cause(names, event, prevented_message),
         branch: event.branch(),
@@ -208,12 +209,12 @@ fn describe_cause(names: Names<'_>, event: &Event, prevented_message: bool) -> S
     let lang = names.lang;
     let phrase = match (event.kind, event.timer) {
         (EventKind::User, _) => return names.describe_action_event(event),
-        (EventKind::Deliver, _) if prevented_message => Phrase::WhyThrewAway,
-        (EventKind::Deliver, _) => Phrase::WhyGot,
-        (EventKind::Drop, _) => Phrase::WhyWasLost,
-        _ if is_timeout_victory(event) => Phrase::WhyWaitedVotes,
-        (EventKind::Timer, Some(Timer::Election)) => Phrase::WhyWaited,
-        _ => Phrase::WhyDid,
+        (EventKind::Deliver, _) if prevented_message => phrase::WhyThrewAway,
+        (EventKind::Deliver, _) => phrase::WhyGot,
+        (EventKind::Drop, _) => phrase::WhyWasLost,
+        _ if is_timeout_victory(event) => phrase::WhyWaitedVotes,
+        (EventKind::Timer, Some(Timer::Election)) => phrase::WhyWaited,
+        _ => phrase::WhyDid,
     };
 
     let mon_name = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
@@ -221,7 +222,7 @@ fn describe_cause(names: Names<'_>, event: &Event, prevented_message: bool) -> S
     let arming_event = event.cause.and_then(|cause| names.player.known_event(cause));
     let timer_duration = arming_event.map(|arming_event| lang.span_whole(event.at.since(arming_event.at)));
     let log_text = match phrase {
-        Phrase::WhyDid => log::summary(names.player, event, lang),
+        phrase::WhyDid => log::summary(names.player, event, lang),
         _ => String::new(),
     };
 

@@ -5,8 +5,9 @@ use std::cmp::Ordering;
 use monscope_core::mon::message::{Body, Paxos, PaxosOp};
 use monscope_core::mon::{Branch, Span, State};
 use monscope_core::sim::{Action, Event, EventDetail, EventKind};
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::text::LocalizedText;
 
+use crate::phrase;
 use crate::wording::names::Names;
 
 /// Returns a sentence or two to append to the event's description, or `None` if clocks had no effect.
@@ -22,7 +23,7 @@ pub(super) fn explain_clock_effect(
         EventKind::Command => {
             let EventDetail { before, after, .. } = transition?;
             let is_command_queued = after.state == State::Peon && after.waiting.len() > before.waiting.len();
-            is_command_queued.then(|| Phrase::WhyCommandHeld.with("mon", names.mon(after.id)))
+            is_command_queued.then(|| phrase::WhyCommandHeld.with("mon", names.mon(after.id)))
         }
         _ => None,
     }
@@ -31,14 +32,14 @@ pub(super) fn explain_clock_effect(
 fn explain_timecheck(names: Names<'_>, event: &Event) -> LocalizedText {
     let skewed_names: Vec<String> = event.skewed().map(|mon| names.mon(mon)).collect();
     let allowed_drift = names.player.scenario().options.mon_clock_drift_allowed;
-    let phrase = if skewed_names.is_empty() { Phrase::WhySkewNone } else { Phrase::WhySkewFound };
+    let phrase = if skewed_names.is_empty() { phrase::WhySkewNone } else { phrase::WhySkewFound };
     phrase.with("mons", names.lang.list(&skewed_names)).with("limit", names.lang.span_fine(allowed_drift))
 }
 
 fn explain_clock_jump(names: Names<'_>, event: &Event) -> Option<LocalizedText> {
     let cause = names.player.known_event(event.related?)?;
     let Action::Clock { mon, .. } = names.player.action(cause)?.action else { return None };
-    let phrase = if event.mon == Some(mon) { Phrase::WhyJumpForward } else { Phrase::WhyJumpBack };
+    let phrase = if event.mon == Some(mon) { phrase::WhyJumpForward } else { phrase::WhyJumpBack };
     Some(phrase.with("mon", names.mon(mon)))
 }
 
@@ -58,9 +59,9 @@ fn explain_lease_skew(names: Names<'_>, event: &Event, transition: &EventDetail)
     let lease_time_left = peon.clock.time_of(leader_clock.reading(lease_end)).since(event.at);
     let phrase = match peon.clock.cmp(&leader_clock) {
         Ordering::Equal => return None,
-        Ordering::Less => Phrase::WhyLeaseLong,
-        Ordering::Greater if lease_time_left == Span::ZERO => Phrase::WhyLeaseExpired,
-        Ordering::Greater => Phrase::WhyLeaseShort,
+        Ordering::Less => phrase::WhyLeaseLong,
+        Ordering::Greater if lease_time_left == Span::ZERO => phrase::WhyLeaseExpired,
+        Ordering::Greater => phrase::WhyLeaseShort,
     };
 
     let skew_text = names.lang.span_fine(peon.clock.distance(leader_clock));

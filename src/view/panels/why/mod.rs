@@ -29,6 +29,7 @@ use monscope_core::text::{Lang, Line, Phrase, Role, thousandths};
 use super::inspect::fields::{FieldChange, changes};
 use super::log;
 use crate::draw::glyph::{self, Glyph};
+use crate::phrase;
 use crate::wording::branch_texts;
 use crate::wording::names::Names;
 use values::EventValues;
@@ -123,19 +124,19 @@ pub(crate) fn headline(names: Names<'_>, event: &Event) -> Head {
     let mon_name = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
     let peer_name = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
     let phrase = match event.kind {
-        EventKind::Deliver => Phrase::WhyGot,
-        EventKind::Drop => Phrase::WhyLost,
-        EventKind::Send => Phrase::WhySent,
+        EventKind::Deliver => phrase::WhyGot,
+        EventKind::Drop => phrase::WhyLost,
+        EventKind::Send => phrase::WhySent,
         EventKind::User => {
             return Head { before: names.describe_action_event(event), ..Head::default() };
         }
         EventKind::Timer if causes::is_timeout_victory(event) => {
-            let before = Phrase::WhyWon.with("mon", &mon_name).with("epoch", u64::from(event.epoch)).text(lang);
+            let before = phrase::WhyWon.with("mon", &mon_name).with("epoch", u64::from(event.epoch)).text(lang);
             return Head { before, ..Head::default() };
         }
         _ => {
             let description = log::summary(player, event, lang);
-            let before = Phrase::WhyDid.with("mon", &mon_name).with("what", &description).text(lang);
+            let before = phrase::WhyDid.with("mon", &mon_name).with("what", &description).text(lang);
             return Head { before, ..Head::default() };
         }
     };
@@ -154,9 +155,9 @@ pub(crate) fn describe_time(names: Names<'_>, event: &Event) -> String {
 
     let cause = event.cause.and_then(|cause| names.player.known_event(cause));
     match (event.kind, cause) {
-        (EventKind::Deliver, Some(send_event)) => format_with_delay(Phrase::WhyAfterSent, send_event),
-        (EventKind::Timer, Some(arming_event)) => format_with_delay(Phrase::WhyAfterSet, arming_event),
-        _ => Phrase::WhyAt.with("at", thousandths(event.at.as_micros())).text(lang),
+        (EventKind::Deliver, Some(send_event)) => format_with_delay(phrase::WhyAfterSent, send_event),
+        (EventKind::Timer, Some(arming_event)) => format_with_delay(phrase::WhyAfterSet, arming_event),
+        _ => phrase::WhyAt.with("at", thousandths(event.at.as_micros())).text(lang),
     }
 }
 
@@ -208,26 +209,26 @@ fn describe_event(names: Names<'_>, event: &Event, values: Option<&EventValues<'
 /// Returns the description of an event for which the texts of the chosen branches would be false or missing.
 fn exceptional_description(event: &Event, values: &EventValues<'_>) -> Option<Phrase> {
     if values.failed_assertion().is_some() {
-        return Some(Phrase::CodeAborted);
+        return Some(phrase::CodeAborted);
     }
     if values.transition.steps.iter().any(|step| step.branch.cancels_election()) {
-        return Some(Phrase::CodeNotParticipating);
+        return Some(phrase::CodeNotParticipating);
     }
     if event.kind == EventKind::Boot && event.branch().is_none() {
-        return Some(Phrase::CodeStarted);
+        return Some(phrase::CodeStarted);
     }
     None
 }
 
 fn describe_loss(names: Names<'_>, event: &Event) -> Line {
     let phrase = match event.loss {
-        Some(Loss::PeerDown) => Phrase::WhyPeerDown,
-        Some(Loss::EndDied) => Phrase::WhyEndDied,
-        Some(Loss::SessionDropped) => Phrase::WhySessionDropped,
-        Some(Loss::Network) => Phrase::WhyLostByChance,
-        Some(Loss::Cut) => Phrase::WhyLostToCut,
-        Some(Loss::StaleSession) => Phrase::WhyStaleSession,
-        Some(Loss::Action) => Phrase::WhyTakenAway,
+        Some(Loss::PeerDown) => phrase::WhyPeerDown,
+        Some(Loss::EndDied) => phrase::WhyEndDied,
+        Some(Loss::SessionDropped) => phrase::WhySessionDropped,
+        Some(Loss::Network) => phrase::WhyLostByChance,
+        Some(Loss::Cut) => phrase::WhyLostToCut,
+        Some(Loss::StaleSession) => phrase::WhyStaleSession,
+        Some(Loss::Action) => phrase::WhyTakenAway,
         None => return Line::default(),
     };
     let peer_name = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();

@@ -8,6 +8,7 @@ use monscope_core::text::{LocalizedText, Phrase};
 use super::values::{EventValues, format_score};
 use crate::panels::why::scores::format_scores;
 use crate::panels::why::values::sender_rank;
+use crate::phrase;
 
 struct Candidate {
     name: String,
@@ -21,20 +22,20 @@ pub(super) fn find_reason(values: &EventValues<'_>, step: &Step) -> Option<Local
     let monitor = &values.transition.before;
     let number = |name| find_number(values, step, name);
     Some(match step.branch {
-        Propose5b | APrefix2b | AConn4b if number("epoch")? % 2 == 1 => Phrase::ReasonElecting.into(),
-        Propose5b | APrefix2b | AConn4b => Phrase::ReasonInQuorum.with("mon", values.resolve_monitor("peer")?),
-        ProbeTimeout if monitor.rank.is_none() => Phrase::ReasonNotMember.with("mon", values.resolve_monitor("me")?),
-        ProbeTimeout => Phrase::ReasonFoundTooFew
+        Propose5b | APrefix2b | AConn4b if number("epoch")? % 2 == 1 => phrase::ReasonElecting.into(),
+        Propose5b | APrefix2b | AConn4b => phrase::ReasonInQuorum.with("mon", values.resolve_monitor("peer")?),
+        ProbeTimeout if monitor.rank.is_none() => phrase::ReasonNotMember.with("mon", values.resolve_monitor("me")?),
+        ProbeTimeout => phrase::ReasonFoundTooFew
             .with("mon", values.resolve_monitor("me")?)
             .with("needed", number("needed")? as u64)
             .with("count", number("alive")? as u64),
         Hack6 | Hack6Off | AAck3 => judge_votes(monitor, step.branch, number("acked_me")?.count_ones() as usize),
         AConn2 if number("best_scorer") == number("last_voted_for") => {
-            Phrase::ReasonBestScore.with("mon", values.name_of_rank(number("best_scorer")?))
+            phrase::ReasonBestScore.with("mon", values.name_of_rank(number("best_scorer")?))
         }
         AConn2 => {
             let margin = monitor.elector.modern()?.logic.ignore_propose_margin;
-            Phrase::ReasonSmallLead
+            phrase::ReasonSmallLead
                 .with("lead", format_score(number("ahead")?))
                 .with("margin", format_score((margin.get() * 1e9) as i64))
         }
@@ -52,13 +53,13 @@ fn judge_votes(candidate: &Monitor, branch: Branch, votes: usize) -> LocalizedTe
     let waits_for_all = branch != Branch::Hack6Off;
 
     if votes == candidate.monmap.len() {
-        Phrase::ReasonAllVotes.into()
+        phrase::ReasonAllVotes.into()
     } else if votes >= majority {
-        LocalizedText::from(if waits_for_all { Phrase::ReasonMajority } else { Phrase::ReasonMajorityWins })
+        LocalizedText::from(if waits_for_all { phrase::ReasonMajority } else { phrase::ReasonMajorityWins })
     } else if votes >= candidate.votes_needed() {
-        Phrase::ReasonAnyVotes.into()
+        phrase::ReasonAnyVotes.into()
     } else {
-        let phrase = if waits_for_all { Phrase::ReasonMinority } else { Phrase::ReasonTooFewVotes };
+        let phrase = if waits_for_all { phrase::ReasonMinority } else { phrase::ReasonTooFewVotes };
         phrase.with("n", majority as u64)
     }
 }
@@ -85,10 +86,10 @@ fn explain_preference(values: &EventValues<'_>, step: &Step) -> Option<Localized
 fn compare(values: &EventValues<'_>, branch: Branch, winner: Candidate, loser: Candidate) -> Option<LocalizedText> {
     let elector = values.transition.before.elector.modern()?;
     if elector.disallowed.contains(loser.rank) {
-        return Some(Phrase::ReasonDisallowed.with("mon", loser.name));
+        return Some(phrase::ReasonDisallowed.with("mon", loser.name));
     }
     if winner.rank == loser.rank {
-        return Some(Phrase::ReasonSameVote.with("mon", winner.name));
+        return Some(phrase::ReasonSameVote.with("mon", winner.name));
     }
 
     let about = |phrase: Phrase, texts: &[String]| {
@@ -97,7 +98,7 @@ fn compare(values: &EventValues<'_>, branch: Branch, winner: Candidate, loser: C
     let ranks = [winner.rank, loser.rank];
     let rank_texts = ranks.map(|rank| rank.0.to_string());
     if elector.logic.strategy != Strategy::Connectivity {
-        return Some(about(Phrase::ReasonLowerRank, &rank_texts));
+        return Some(about(phrase::ReasonLowerRank, &rank_texts));
     }
 
     let tracker = deciding_tracker(values, branch)?;
@@ -107,9 +108,9 @@ fn compare(values: &EventValues<'_>, branch: Branch, winner: Candidate, loser: C
     });
     let score_texts = format_scores(&scores);
     if scores[0] == scores[1] {
-        Some(about(Phrase::ReasonTie, &rank_texts).with("score", &score_texts[0]))
+        Some(about(phrase::ReasonTie, &rank_texts).with("score", &score_texts[0]))
     } else {
-        Some(about(Phrase::ReasonHigherScore, &score_texts))
+        Some(about(phrase::ReasonHigherScore, &score_texts))
     }
 }
 

@@ -5,9 +5,10 @@ use monscope_core::mon::decision::{Step, Value};
 use monscope_core::mon::message::{Body, ProbeOp};
 use monscope_core::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, Strategy};
 use monscope_core::sim::{Event, EventDetail, EventKind};
-use monscope_core::text::{Line, Phrase, Role, decimal, fill_by, push_decimal, push_fixed};
+use monscope_core::text::{Line, Role, decimal, fill_by, push_decimal, push_fixed};
 
 use super::reasons::find_reason;
+use crate::phrase;
 use crate::wording::names::Names;
 use crate::wording::state_name;
 
@@ -166,26 +167,26 @@ impl EventValues<'_> {
     pub(super) fn name_of_rank(&self, rank: i64) -> String {
         let rank = u8::try_from(rank).ok().map(Rank);
         let name = rank.and_then(|rank| self.names.rank(&self.transition.before.monmap, rank));
-        name.unwrap_or_else(|| self.names.lang.owned(Phrase::WhyNobody))
+        name.unwrap_or_else(|| self.names.lang.owned(phrase::WhyNobody))
     }
 
     fn format_value(&self, name: &str, kind: ValueKind, value: i64) -> String {
         let lang = self.names.lang;
         match kind {
             ValueKind::Set => self.format_set(name, RankSet(value.cast_unsigned())),
-            ValueKind::Score if value == DISALLOWED_SCORE => lang.owned(Phrase::WhyDisallowed),
+            ValueKind::Score if value == DISALLOWED_SCORE => lang.owned(phrase::WhyDisallowed),
             ValueKind::Score => format_score(value),
             ValueKind::Int if name == "strategy" => format_strategy(value),
             ValueKind::Int if name == "name" => self.names.name(value),
             ValueKind::Int if name.ends_with("_us") => lang.span_fine(Span(value.unsigned_abs())),
-            ValueKind::Int if value == -1 => lang.owned(Phrase::WhyNone),
+            ValueKind::Int if value == -1 => lang.owned(phrase::WhyNone),
             ValueKind::Int => format_int(value),
         }
     }
 
     fn format_set(&self, name: &str, set: RankSet) -> String {
         if set.is_empty() {
-            return self.names.lang.owned(Phrase::WhyNobody);
+            return self.names.lang.owned(phrase::WhyNobody);
         }
         if name == "outside_quorum" {
             // Treat the bits as monitor ids instead of ranks, because Ceph tracks `outside_quorum` by name.

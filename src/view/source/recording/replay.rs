@@ -5,9 +5,10 @@ use std::rc::Rc;
 use monscope_core::experiment::real_run::RealEvent;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Clock;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use super::{Origin, Recording, items_up_to};
+use crate::phrase;
 use crate::source::{Direction, EventRow, SkipUnit, Source};
 use crate::stage::provenance::Provenance;
 use crate::stage::scene::Scene;
@@ -147,7 +148,7 @@ impl Source for Replay {
     fn clock_text(&self, lang: Lang) -> String {
         match self.recording.origin {
             Origin::Logs if self.recording.has_status && self.recording.latest_state_at(self.now).is_some() => {
-                lang.owned(Phrase::RecordedLatest)
+                lang.owned(phrase::RecordedLatest)
             }
             Origin::Logs => self.recording.wall_clock().format_with_tenths(self.now),
             Origin::Status(_) => String::new(),
@@ -170,9 +171,9 @@ impl Source for Replay {
         match self.recording.origin {
             Origin::Logs => {
                 let date = self.recording.wall_clock().format_date(self.now);
-                (lang.owned(Phrase::RecordedTitle), Phrase::RecordedDate.with("date", date).text(lang))
+                (lang.owned(phrase::RecordedTitle), phrase::RecordedDate.with("date", date).text(lang))
             }
-            Origin::Status(_) => (lang.owned(Phrase::PageYourCluster), lang.owned(Phrase::RecordedInLog)),
+            Origin::Status(_) => (lang.owned(phrase::PageYourCluster), lang.owned(phrase::RecordedInLog)),
         }
     }
 

@@ -4,6 +4,7 @@ use monscope_core::mon::{MonId, State, Time};
 use monscope_core::text::{Lang, Line, LocalizedText, Phrase, Tone};
 
 use super::{Monitor, Origin, QuorumStatus, Recording, Status};
+use crate::phrase;
 use crate::stage::provenance::EvidenceLevel;
 use crate::stage::scene::{MonScene, Scene};
 use crate::stage::verdict::{Verdict, lacks_majority, outage_duration_line, quorum_line};
@@ -19,7 +20,7 @@ enum StateLabel {
 impl Recording {
     pub fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
         if let Some(latest) = self.latest_state_at(scene.now) {
-            let source_note = if self.has_status { lang.plain(Phrase::RecordedWithStatus) } else { Line::default() };
+            let source_note = if self.has_status { lang.plain(phrase::RecordedWithStatus) } else { Line::default() };
             return Verdict { since: source_note, ..latest.verdict(scene, lang) };
         }
         if self.real.is_some()
@@ -49,7 +50,7 @@ impl Recording {
 
     /// Names the leader, and says so if its role is only inferred.
     fn leader_headline(&self, leader: &MonScene, now: Time, lang: Lang) -> Line {
-        let phrase = if leader.epoch.is_some() { Phrase::VerdictLeader } else { Phrase::RecordedLeader };
+        let phrase = if leader.epoch.is_some() { phrase::VerdictLeader } else { phrase::RecordedLeader };
         let headline = phrase
             .with("mon", &leader.name)
             .with("epoch", leader.epoch.unwrap_or_default().to_string())
@@ -58,8 +59,8 @@ impl Recording {
             return headline;
         }
 
-        let certainty = lang.text(Phrase::RecordedConcluded);
-        Phrase::RecordedKnownAs.with("what", headline.text()).with("known", certainty).line(lang)
+        let certainty = lang.text(phrase::RecordedConcluded);
+        phrase::RecordedKnownAs.with("what", headline.text()).with("known", certainty).line(lang)
     }
 
     /// Returns the headline for a scene with no known leader.
@@ -67,16 +68,16 @@ impl Recording {
         let is_member_with_unknown_role =
             |monitor: &Monitor| matches!(monitor.status_at(scene.now), (Status::InQuorum, _));
         if self.monitors.iter().any(is_member_with_unknown_role) {
-            return Phrase::RecordedLeaderUnknown;
+            return phrase::RecordedLeaderUnknown;
         }
 
         match self.origin {
-            Origin::Logs if scene.unwritable_since.is_some() => Phrase::VerdictNone,
-            Origin::Logs => Phrase::RecordedNoLeader,
-            Origin::Status(QuorumStatus::Present) => Phrase::RecordedQuorumUnlisted,
-            Origin::Status(QuorumStatus::Unstable) => Phrase::RecordedQuorumUnstable,
-            Origin::Status(QuorumStatus::Lost) => Phrase::RecordedQuorumLost,
-            Origin::Status(QuorumStatus::Unknown) => Phrase::RecordedQuorumUnknown,
+            Origin::Logs if scene.unwritable_since.is_some() => phrase::VerdictNone,
+            Origin::Logs => phrase::RecordedNoLeader,
+            Origin::Status(QuorumStatus::Present) => phrase::RecordedQuorumUnlisted,
+            Origin::Status(QuorumStatus::Unstable) => phrase::RecordedQuorumUnstable,
+            Origin::Status(QuorumStatus::Lost) => phrase::RecordedQuorumLost,
+            Origin::Status(QuorumStatus::Unknown) => phrase::RecordedQuorumUnknown,
         }
     }
 
@@ -87,7 +88,7 @@ impl Recording {
             let label = match (provenance.partial_state_label(mon.state), mon.state) {
                 (Some(partial_state), _) => StateLabel::Other(partial_state),
                 (_, None) => continue,
-                (_, Some(State::Electing)) if !mon.participating => StateLabel::Other(Phrase::StateExited),
+                (_, Some(State::Electing)) if !mon.participating => StateLabel::Other(phrase::StateExited),
                 (_, Some(state)) => StateLabel::Ceph(state),
             };
             match mons_by_state.iter_mut().find(|(other, _)| *other == label) {
@@ -101,7 +102,7 @@ impl Recording {
                 StateLabel::Ceph(state) => state_name(state, lang),
                 StateLabel::Other(phrase) => lang.text(phrase),
             };
-            Phrase::RecordedInState
+            phrase::RecordedInState
                 .with("state", state_name)
                 .with("mons", format_names(mons.into_iter(), lang))
                 .text(lang)
@@ -114,7 +115,7 @@ impl Recording {
 fn reachability_note(scene: &Scene, lang: Lang) -> Line {
     let describe_group = |group: &Vec<MonId>| {
         let names = format_names(group.iter().filter_map(|id| scene.mon(*id)), lang);
-        Phrase::RecordedReach.with("mons", names).text(lang)
+        phrase::RecordedReach.with("mons", names).text(lang)
     };
     Line::plain(scene.groups.iter().map(describe_group).collect::<Vec<_>>().join(" "))
 }
@@ -127,7 +128,7 @@ fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
     let mut epochs = scene.monitors.iter().filter_map(|mon| mon.epoch);
     if let Some(epoch) = epochs.find(|epoch| leaders_in_epoch(*epoch).count() == 2) {
         let names = format_names(leaders_in_epoch(epoch), lang);
-        return Some(Phrase::VerdictBothWon.with("mons", names).with("epoch", u64::from(epoch)).line(lang));
+        return Some(phrase::VerdictBothWon.with("mons", names).with("epoch", u64::from(epoch)).line(lang));
     }
 
     let candidates = scene.monitors.iter().filter(|mon| mon.electing_me && !mon.paused);
@@ -135,9 +136,9 @@ fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
     if scene.leader.is_some() || lacks_majority(scene) {
         return None;
     }
-    Some(Phrase::HeadlineElection.with("epoch", u64::from(epoch)).toned_line(Tone::of(State::Electing), lang))
+    Some(phrase::HeadlineElection.with("epoch", u64::from(epoch)).toned_line(Tone::of(State::Electing), lang))
 }
 
 fn format_names<'a>(mons: impl Iterator<Item = &'a MonScene>, lang: Lang) -> String {
-    lang.list(&mons.map(|mon| Phrase::Mon.with("mon", &mon.name).text(lang)).collect::<Vec<_>>())
+    lang.list(&mons.map(|mon| phrase::Mon.with("mon", &mon.name).text(lang)).collect::<Vec<_>>())
 }

@@ -16,6 +16,7 @@ use super::label::state_line;
 use super::scene_of_player::mon_scene;
 use crate::draw::glyph::Glyph;
 use crate::panels::inspect::flight;
+use crate::phrase;
 use crate::wording::action_text::{format_latency_range, format_loss};
 use crate::wording::names::name;
 use crate::wording::signed_clock_offset;
@@ -109,7 +110,7 @@ pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
     let builder = MenuBuilder { player, lang };
     let monitor = player.world().monitors().get(id.index())?;
     let with_mon_name = |phrase: Phrase| phrase.with("mon", name(player, id));
-    let mut title = with_mon_name(Phrase::MenuMonTitle).line(lang);
+    let mut title = with_mon_name(phrase::MenuMonTitle).line(lang);
     title.append(&state_line(&mon_scene(player, monitor), lang));
 
     let groups = [
@@ -120,7 +121,7 @@ pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
         builder.link_group(id),
     ];
     Some(Menu {
-        name: with_mon_name(Phrase::MenuMonitor).text(lang),
+        name: with_mon_name(phrase::MenuMonitor).text(lang),
         title,
         groups: groups.into_iter().chain(builder.heal_group(id)).chain(builder.what_if_group(&[id])).collect(),
         ..Menu::default()
@@ -133,10 +134,10 @@ pub fn link(player: &Player, a: MonId, b: MonId, lang: Lang) -> Menu {
     let (a, b) = (a.min(b), a.max(b));
     let format_with_names = |phrase| builder.format_with_names(phrase, Some(a), Some(b));
     let mut title = Line::default();
-    title.push(Role::Strong, &format_with_names(Phrase::PageLink));
+    title.push(Role::Strong, &format_with_names(phrase::PageLink));
     let groups = [builder.cut_group(a, b), builder.latency_group(a, b), builder.loss_group(a, b)];
     Menu {
-        name: format_with_names(Phrase::MenuLink),
+        name: format_with_names(phrase::MenuLink),
         title,
         groups: groups.into_iter().chain(builder.what_if_group(&[a, b])).collect(),
         ..Menu::default()
@@ -147,7 +148,7 @@ pub fn link(player: &Player, a: MonId, b: MonId, lang: Lang) -> Menu {
 pub fn message(player: &Player, id: u32, lang: Lang) -> Option<Menu> {
     let details = flight::details(player, id, lang)?;
     Some(Menu {
-        name: Phrase::MenuMessage.with("message", details.description.text()).text(lang),
+        name: phrase::MenuMessage.with("message", details.description.text()).text(lang),
         icon: Some(details.icon),
         title: details.description,
         description: details.arrival,
@@ -159,13 +160,13 @@ pub fn message(player: &Player, id: u32, lang: Lang) -> Option<Menu> {
 /// Returns the context menu for a selection of several monitors.
 pub fn selection_menu(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
     let builder = MenuBuilder { player, lang };
-    let full_name_of = |id: &MonId| Phrase::Mon.with("mon", name(player, *id)).text(lang);
+    let full_name_of = |id: &MonId| phrase::Mon.with("mon", name(player, *id)).text(lang);
     let names = lang.list(&mons.iter().map(full_name_of).collect::<Vec<_>>());
     let mut title = Line::default();
     title.push(Role::Strong, &names);
 
     Menu {
-        name: Phrase::MenuSeveral.with("mons", &names).text(lang),
+        name: phrase::MenuSeveral.with("mons", &names).text(lang),
         title,
         groups: std::iter::once(builder.selection_group(mons)).chain(builder.what_if_group(mons)).collect(),
         ..Menu::default()
@@ -209,8 +210,8 @@ impl MenuBuilder<'_> {
         }
 
         let phrase = match mons.len() {
-            1 => Phrase::MenuWhatIf,
-            2 => Phrase::MenuWhatIfBoth,
+            1 => phrase::MenuWhatIf,
+            2 => phrase::MenuWhatIfBoth,
             _ => return None,
         };
         let item = Item::new(self.translate(phrase), ItemEffect::WhatIf(mons.to_vec()));
@@ -223,13 +224,13 @@ impl MenuBuilder<'_> {
             Some(action) => self.action_item(action),
             None => self
                 .action_item(Action::Partition { groups: Vec::new(), how: How::Drop })
-                .with_disabled_reason(Some(Phrase::RefusedEverybody.into())),
+                .with_disabled_reason(Some(phrase::RefusedEverybody.into())),
         };
 
         let processes = mons.iter().map(|id| self.player.world().process(*id));
         let mut running = processes.filter(|process| process.up);
         let is_any_running = running.clone().next().is_some();
-        let down_reason = if is_any_running { None } else { Some(Phrase::RefusedNoneRuns.into()) };
+        let down_reason = if is_any_running { None } else { Some(phrase::RefusedNoneRuns.into()) };
         let are_all_paused = is_any_running && running.all(|process| process.paused_by.is_some());
 
         let targets = || mons.to_vec();
@@ -287,8 +288,8 @@ impl MenuBuilder<'_> {
     fn command_disabled_reason(&self, monitor: &Monitor) -> Option<LocalizedText> {
         let process = self.player.world().process(monitor.id);
         let phrase = match (process.up, process.paused_by) {
-            (false, _) => Phrase::RefusedDown,
-            (true, Some(_)) => Phrase::RefusedPaused,
+            (false, _) => phrase::RefusedDown,
+            (true, Some(_)) => phrase::RefusedPaused,
             (true, None) => return None,
         };
         Some(phrase.with("mon", name(self.player, monitor.id)))
@@ -331,19 +332,19 @@ impl MenuBuilder<'_> {
     /// Returns why `Monitor::prepare_map` would reject the command that allows or disallows a monitor as leader.
     fn eligibility_refusal(&self, monitor: &Monitor) -> Option<Phrase> {
         if !self.player.scenario().edition.has_rules() {
-            return Some(Phrase::RefusedNoRules);
+            return Some(phrase::RefusedNoRules);
         }
-        let Some(monmap) = self.player.world().newest_map() else { return Some(Phrase::RefusedNoSeat) };
+        let Some(monmap) = self.player.world().newest_map() else { return Some(phrase::RefusedNoSeat) };
         if monmap.rules.strategy == Strategy::Classic {
-            return Some(Phrase::RefusedClassic);
+            return Some(phrase::RefusedClassic);
         }
         if !monmap.has_name(monitor.name) {
-            return Some(Phrase::RefusedNoSeat);
+            return Some(phrase::RefusedNoSeat);
         }
 
         let disallowed = &monmap.rules.disallowed;
         let is_last_eligible = !disallowed.contains(monitor.name) && disallowed.len() + 1 >= monmap.len();
-        is_last_eligible.then_some(Phrase::RefusedLast)
+        is_last_eligible.then_some(phrase::RefusedLast)
     }
 
     fn commit_group(&self, monitor: &Monitor) -> Group {
@@ -367,13 +368,13 @@ impl MenuBuilder<'_> {
         let is_cut = |from, to| from != to && world.wire().link(from, to).cut_by.is_some();
         let peers = world.monitors().iter().map(|peer| peer.id).filter(|peer| is_cut(id, *peer) || is_cut(*peer, id));
         let heal_link = |to| {
-            let label = self.format_with_names(Phrase::MenuHealLink, None, Some(to));
+            let label = self.format_with_names(phrase::MenuHealLink, None, Some(to));
             Item::new(label, ItemEffect::Act(Action::Heal(Some(HealLink { from: id, to, both: true }))))
         };
 
         let items: Vec<Item> = match world.partition() {
             [] => peers.map(heal_link).collect(),
-            _ => vec![Item::new(self.translate(Phrase::ToolHeal), ItemEffect::Act(Action::Heal(None)))],
+            _ => vec![Item::new(self.translate(phrase::ToolHeal), ItemEffect::Act(Action::Heal(None)))],
         };
         (!items.is_empty()).then(|| untitled_group(items))
     }
@@ -383,7 +384,7 @@ impl MenuBuilder<'_> {
         let monitors = self.player.world().monitors();
         let peers = monitors.iter().map(|monitor| monitor.id).filter(|other| *other != id);
         let new_link_item = |other: MonId| Item::new(name(self.player, other), ItemEffect::Link(id, other));
-        Group { title: self.translate(Phrase::MenuLinkTo), choice: false, items: peers.map(new_link_item).collect() }
+        Group { title: self.translate(phrase::MenuLinkTo), choice: false, items: peers.map(new_link_item).collect() }
     }
 
     /// Returns the items that cut or heal the link between two monitors.
@@ -427,7 +428,7 @@ impl MenuBuilder<'_> {
         if !network.session().supports_loss() {
             let no_loss = ItemEffect::Act(Action::Loss { link, share: Share::NONE });
             for item in group.items.iter_mut().filter(|item| item.effect != no_loss) {
-                item.refused = Some(Phrase::RefusedLossless.into());
+                item.refused = Some(phrase::RefusedLossless.into());
             }
         }
         group
@@ -447,7 +448,7 @@ impl MenuBuilder<'_> {
         let earlier_count = self.count_earlier_messages(flight);
         // Sessions preserve order, so delivering this message also delivers the earlier ones on its link.
         if self.player.world().wire().session() != Session::Lossy && earlier_count > 0 {
-            deliver_item.label = Phrase::MenuDeliverWith.with("n", earlier_count).text(self.lang);
+            deliver_item.label = phrase::MenuDeliverWith.with("n", earlier_count).text(self.lang);
         }
 
         let delay_preset = |span: Span| (self.lang.span_fine(span), message_action(MessageOp::Delay(span)));
@@ -461,7 +462,7 @@ impl MenuBuilder<'_> {
 
         if flight::has_arrived(self.player, flight) {
             for item in groups.iter_mut().flat_map(|group| &mut group.items) {
-                item.refused = Some(Phrase::RefusedArrived.into());
+                item.refused = Some(phrase::RefusedArrived.into());
             }
         }
         Some(groups)

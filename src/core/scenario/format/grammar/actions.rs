@@ -14,7 +14,7 @@ use crate::scenario::format::read::MonResolver;
 use crate::scenario::format::text::Line;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 use crate::sim::{Action, HealLink, MessageOp};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 /// Defines the action table. Each row gives the action's name, its text template, its fields in validation order, the
 /// `Action` variant, and its phrases.
@@ -73,107 +73,107 @@ macro_rules! actions {
 actions! {
     Boot boot "{mon}" { mon = MONS_OR_ALL => { mons } } => { Action::Boot(mons) }
         phrases if mons.is_empty() {
-            [Phrase::DidBootAll, Phrase::UndoBoot, Phrase::SetNothing]
+            [phrase::DidBootAll, phrase::UndoBoot, phrase::SetNothing]
         } else {
-            [Phrase::DidBoot, Phrase::UndoBootMonitors, Phrase::SetNothing]
+            [phrase::DidBoot, phrase::UndoBootMonitors, phrase::SetNothing]
         };
     Kill kill "{mon} [how {how}]" { how = WITH_HOST => { false }, mon = MONS => { mons } } => { Action::Kill(mons) }
-        phrases [Phrase::DidKill, Phrase::UndoKill, Phrase::ToolKill];
+        phrases [phrase::DidKill, phrase::UndoKill, phrase::ToolKill];
     KillHost kill "{mon} [how {how}]" { how = WITH_HOST => { true }, mon = MONS => { mons } }
         => { Action::KillHost(mons) }
-        phrases [Phrase::DidKillHost, Phrase::UndoKillHost, Phrase::SetNothing];
+        phrases [phrase::DidKillHost, phrase::UndoKillHost, phrase::SetNothing];
     Restart restart "{mon}" { mon = MONS => { mons } } => { Action::Restart(mons) }
-        phrases [Phrase::DidRestart, Phrase::UndoRestart, Phrase::ToolRestart];
+        phrases [phrase::DidRestart, phrase::UndoRestart, phrase::ToolRestart];
     Pause pause "{mon}" { mon = MONS => { mons } } => { Action::Pause(mons) }
-        phrases [Phrase::DidPause, Phrase::UndoPause, Phrase::ToolPause];
+        phrases [phrase::DidPause, phrase::UndoPause, phrase::ToolPause];
     Resume resume "{mon}" { mon = MONS => { mons } } => { Action::Resume(mons) }
-        phrases [Phrase::DidResume, Phrase::UndoResume, Phrase::ToolResume];
+        phrases [phrase::DidResume, phrase::UndoResume, phrase::ToolResume];
     Wipe wipe "{mon}" { mon = MONS => { mons } } => { Action::Wipe(mons) }
-        phrases [Phrase::DidWipe, Phrase::UndoWipe, Phrase::ToolWipe];
+        phrases [phrase::DidWipe, phrase::UndoWipe, phrase::ToolWipe];
     Cut cut "{link} [how {how}]" { link = LINK => { HealLink { from, to, both } }, how = CUT_MODE => { how } }
         => { Action::Cut { from, to, both, how } }
         phrases if both {
-            [Phrase::DidCut, Phrase::UndoCut, Phrase::MenuCutBoth]
+            [phrase::DidCut, phrase::UndoCut, phrase::MenuCutBoth]
         } else {
-            [Phrase::DidCutOneWay, Phrase::UndoCutOneWay, Phrase::MenuCutTo]
+            [phrase::DidCutOneWay, phrase::UndoCutOneWay, phrase::MenuCutTo]
         };
     Partition partition "{groups} [how {how}]" { groups = GROUPS => { groups }, how = CUT_MODE => { how } }
         => { Action::Partition { groups, how } }
-        phrases [Phrase::DidPartition, Phrase::UndoPartition, Phrase::HintPartitionDo];
+        phrases [phrase::DidPartition, phrase::UndoPartition, phrase::HintPartitionDo];
     Filter filter "{link} {messages}" {
         link = LINK => { HealLink { from, to, both } },
         messages = KINDS => { kinds }
     } => { Action::Filter { from, to, both, kinds } }
         phrases if both {
-            [Phrase::DidFilter, Phrase::UndoFilter, Phrase::SetNothing]
+            [phrase::DidFilter, phrase::UndoFilter, phrase::SetNothing]
         } else {
-            [Phrase::DidFilterOneWay, Phrase::UndoFilterOneWay, Phrase::SetNothing]
+            [phrase::DidFilterOneWay, phrase::UndoFilterOneWay, phrase::SetNothing]
         };
     Heal heal "{link}" { link = OPTIONAL_LINK => { link } } => { Action::Heal(link) }
         phrases match link {
-            None => [Phrase::DidHeal, Phrase::UndoHeal, Phrase::ToolHeal],
-            Some(_) => [Phrase::DidHealLink, Phrase::UndoHealLink, Phrase::MenuHeal],
+            None => [phrase::DidHeal, phrase::UndoHeal, phrase::ToolHeal],
+            Some(_) => [phrase::DidHealLink, phrase::UndoHealLink, phrase::MenuHeal],
         };
     Latency latency "{link} {latency_ms}" { link = TWO_WAY_LINK => { link }, latency_ms = LATENCY => { range } }
         => { Action::Latency { link, range } }
         phrases match link {
-            None => [Phrase::DidLatency, Phrase::UndoLatency, Phrase::MenuLatency],
-            Some(_) => [Phrase::DidLatencyOf, Phrase::UndoLatencyOf, Phrase::MenuLatency],
+            None => [phrase::DidLatency, phrase::UndoLatency, phrase::MenuLatency],
+            Some(_) => [phrase::DidLatencyOf, phrase::UndoLatencyOf, phrase::MenuLatency],
         };
     QuorumExit quorum_exit "{mon}" { mon = MON => { mon } } => { Action::QuorumExit(mon) }
-        phrases [Phrase::DidExit, Phrase::UndoExit, Phrase::ToolExit];
+        phrases [phrase::DidExit, phrase::UndoExit, phrase::ToolExit];
     QuorumEnter quorum_enter "{mon}" { mon = MON => { mon } } => { Action::QuorumEnter(mon) }
-        phrases [Phrase::DidEnter, Phrase::UndoEnter, Phrase::ToolEnter];
+        phrases [phrase::DidEnter, phrase::UndoEnter, phrase::ToolEnter];
     Terminate terminate "{mon}" { mon = MONS => { mons } } => { Action::Terminate(mons) }
-        phrases [Phrase::DidTerminate, Phrase::UndoTerminate, Phrase::SetNothing];
+        phrases [phrase::DidTerminate, phrase::UndoTerminate, phrase::SetNothing];
     Commit commit "{n} [mon {mon}]" {
         n = COMMITS => { count },
         mon = OPTIONAL_MON => { mon }
     } => { Action::Commit { count, mon } }
-        phrases [Phrase::DidCommit, Phrase::UndoCommit, Phrase::MenuCommit];
+        phrases [phrase::DidCommit, phrase::UndoCommit, phrase::MenuCommit];
     Add add "{mon}" { mon = MON => { mon } } => { Action::Add(mon) }
-        phrases [Phrase::DidAdd, Phrase::UndoAdd, Phrase::SetNothing];
+        phrases [phrase::DidAdd, phrase::UndoAdd, phrase::SetNothing];
     Remove remove "{mon}" { mon = MON => { mon } } => { Action::Remove(mon) }
-        phrases [Phrase::DidRemove, Phrase::UndoRemove, Phrase::SetNothing];
+        phrases [phrase::DidRemove, phrase::UndoRemove, phrase::SetNothing];
     SetStrategy set_strategy "{strategy}" { strategy = STRATEGY => { strategy } }
         => { Action::SetStrategy(strategy) }
-        phrases [Phrase::DidStrategy, Phrase::UndoStrategy, Phrase::SetNothing];
+        phrases [phrase::DidStrategy, phrase::UndoStrategy, phrase::SetNothing];
     Disallow disallow "{mon}" { mon = MON => { mon } } => { Action::Disallow(mon) }
-        phrases [Phrase::DidDisallow, Phrase::UndoDisallow, Phrase::MenuDisallow];
+        phrases [phrase::DidDisallow, phrase::UndoDisallow, phrase::MenuDisallow];
     Allow allow "{mon}" { mon = MON => { mon } } => { Action::Allow(mon) }
-        phrases [Phrase::DidAllow, Phrase::UndoAllow, Phrase::MenuAllow];
+        phrases [phrase::DidAllow, phrase::UndoAllow, phrase::MenuAllow];
     SetTiebreaker set_new_tiebreaker "{mon}" { mon = MON => { mon } } => { Action::SetTiebreaker(mon) }
-        phrases [Phrase::DidTiebreaker, Phrase::UndoTiebreaker, Phrase::SetNothing];
+        phrases [phrase::DidTiebreaker, phrase::UndoTiebreaker, phrase::SetNothing];
     SetLocation set_location "{mon} {location}" { mon = MON => { mon }, location = LOCATION => { location } }
         => { Action::SetLocation { mon, location } }
-        phrases [Phrase::DidLocation, Phrase::UndoLocation, Phrase::SetNothing];
+        phrases [phrase::DidLocation, phrase::UndoLocation, phrase::SetNothing];
     DisableStretch disable_stretch_mode "" {} => { Action::DisableStretch }
-        phrases [Phrase::DidDisableStretch, Phrase::UndoDisableStretch, Phrase::SetNothing];
+        phrases [phrase::DidDisableStretch, phrase::UndoDisableStretch, phrase::SetNothing];
     Clock clock "{mon} {offset_ms}" { mon = MON => { mon }, offset_ms = OFFSET => { offset } }
         => { Action::Clock { mon, offset } }
         phrases match offset.cmp(&ClockOffset::ZERO) {
-            Ordering::Greater => [Phrase::DidClockAhead, Phrase::UndoClockAhead, Phrase::MenuClock],
-            Ordering::Less => [Phrase::DidClockBehind, Phrase::UndoClockBehind, Phrase::MenuClock],
-            Ordering::Equal => [Phrase::DidClockCorrect, Phrase::UndoClockCorrect, Phrase::MenuClock],
+            Ordering::Greater => [phrase::DidClockAhead, phrase::UndoClockAhead, phrase::MenuClock],
+            Ordering::Less => [phrase::DidClockBehind, phrase::UndoClockBehind, phrase::MenuClock],
+            Ordering::Equal => [phrase::DidClockCorrect, phrase::UndoClockCorrect, phrase::MenuClock],
         };
     Loss loss "{link} {loss}" { link = TWO_WAY_LINK => { link }, loss = LOSS => { share } }
         => { Action::Loss { link, share } }
         phrases match link {
-            None => [Phrase::DidLoss, Phrase::UndoLoss, Phrase::MenuLoss],
-            Some(_) => [Phrase::DidLossOf, Phrase::UndoLossOf, Phrase::MenuLoss],
+            None => [phrase::DidLoss, phrase::UndoLoss, phrase::MenuLoss],
+            Some(_) => [phrase::DidLossOf, phrase::UndoLossOf, phrase::MenuLoss],
         };
     Drop drop "{which}" { which = MESSAGE => { message } }
         => { Action::Message { message, op: MessageOp::Drop } }
-        phrases [Phrase::DidDrop, Phrase::UndoDrop, Phrase::MenuDrop];
+        phrases [phrase::DidDrop, phrase::UndoDrop, phrase::MenuDrop];
     Delay delay "{which} {delay_ms}" { which = MESSAGE => { message }, delay_ms = DELAY => { span } }
         => { Action::Message { message, op: MessageOp::Delay(span) } }
-        phrases [Phrase::DidDelay, Phrase::UndoDelay, Phrase::MenuDelay];
+        phrases [phrase::DidDelay, phrase::UndoDelay, phrase::MenuDelay];
     Duplicate duplicate "{which}" { which = MESSAGE => { message } }
         => { Action::Message { message, op: MessageOp::Duplicate } }
-        phrases [Phrase::DidDuplicate, Phrase::UndoDuplicate, Phrase::MenuDuplicate];
+        phrases [phrase::DidDuplicate, phrase::UndoDuplicate, phrase::MenuDuplicate];
     Deliver deliver "{which}" { which = MESSAGE => { message } }
         => { Action::Message { message, op: MessageOp::Deliver } }
-        phrases [Phrase::DidDeliver, Phrase::UndoDeliver, Phrase::MenuDeliver];
+        phrases [phrase::DidDeliver, phrase::UndoDeliver, phrase::MenuDeliver];
 }
 
 pub(crate) fn names() -> Vec<&'static str> {
@@ -194,7 +194,7 @@ pub(crate) fn text_name(name: &str) -> String {
 
 /// Parses an action in the text format into its JSON fields.
 pub(crate) fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
-    let name_token = line.next_word(Phrase::DocActionSuch)?;
+    let name_token = line.next_word(phrase::DocActionSuch)?;
     let name = match name_token.keyword().as_str() {
         "quorum" => parse_quorum_command(line)?,
         name => name.to_owned(),
@@ -202,14 +202,14 @@ pub(crate) fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let Some(row) = ROWS.iter().find(|row| row.name == name) else {
         let text_names: Vec<String> = names().into_iter().map(text_name).collect();
         let known_actions: Vec<&str> = text_names.iter().map(String::as_str).collect();
-        return Err(name_token.unknown_error(Phrase::DocAction, &known_actions));
+        return Err(name_token.unknown_error(phrase::DocAction, &known_actions));
     };
 
     let mut fields = vec![Field::new("do", name_token.positioned_value(Data::Text(name)))];
     fields.extend(row.syntax.parse(line)?);
     // Accept `how` after any action here. `read` rejects it if the action does not support it.
     if find_field(&fields, "how").is_none() && line.eat_unrecorded("how") {
-        let how_value = line.next_word(Phrase::DocHow)?.text_value();
+        let how_value = line.next_word(phrase::DocHow)?.text_value();
         fields.push(Field::new("how", how_value));
     }
     Ok(fields)
@@ -218,10 +218,10 @@ pub(crate) fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
 /// Parses the word after `quorum`, and returns the action's name, such as `quorum_exit`.
 fn parse_quorum_command(line: &mut Line<'_>) -> Result<String, DocError> {
     const COMMANDS: &[&str] = &["exit", "enter"];
-    let token = line.next_word(Phrase::DocExitOrEnter)?;
+    let token = line.next_word(phrase::DocExitOrEnter)?;
     let command = token.keyword();
     if !COMMANDS.contains(&command.as_str()) {
-        return Err(token.unknown_error(Phrase::DocQuorumCommand, COMMANDS));
+        return Err(token.unknown_error(phrase::DocQuorumCommand, COMMANDS));
     }
     Ok(["quorum_", &command].concat())
 }
@@ -231,7 +231,7 @@ fn parse_quorum_command(line: &mut Line<'_>) -> Result<String, DocError> {
 pub(crate) fn read(node: &Node<'_>, mons: &MonResolver<'_>, outer_fields: &[&str]) -> Result<Action, DocError> {
     let name_node = node.require_field("do")?;
     let action_name = name_node.text()?;
-    let unknown_action_error = || name_node.unknown_word_error(Phrase::DocAction, action_name, &names());
+    let unknown_action_error = || name_node.unknown_word_error(phrase::DocAction, action_name, &names());
     let matching_rows = || ROWS.iter().filter(|row| row.name == action_name);
     let first_row = matching_rows().next().ok_or_else(unknown_action_error)?;
 

@@ -8,7 +8,7 @@ use crate::scenario::format::read::{self, MonResolver};
 use crate::scenario::format::text::{ACTION, Line, OPTION, RULE, TIME, VALUE, WORD};
 use crate::scenario::syntax::{DocError, Field, Node, Number, Value};
 use crate::scenario::{Change, Scenario, limits};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// The argument of `compare option`: an option's name and value, nested in the JSON field `option`.
 const NAMED_OPTION: Form = Form::Fields {
@@ -30,7 +30,7 @@ const SYNTAX_BY_KEYWORD: &[(&str, Syntax)] = &[
     ("at", Syntax { form: "{at_ms} {action}", terms: &[("at_ms", TIME), ("action", ACTION)] }),
     ("without", Syntax { form: "{without_ms} {action}", terms: &[("without_ms", TIME), ("action", ACTION)] }),
     ("until", Syntax { form: "{until_ms}", terms: &[("until_ms", TIME)] }),
-    ("real", Syntax { form: "{real}", terms: &[("real", Form::Quoted(Phrase::RealQuoted))] }),
+    ("real", Syntax { form: "{real}", terms: &[("real", Form::Quoted(phrase::RealQuoted))] }),
 ];
 
 pub(crate) fn names() -> Vec<&'static str> {
@@ -38,10 +38,10 @@ pub(crate) fn names() -> Vec<&'static str> {
 }
 
 pub(crate) fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
-    let keyword = line.next_word(Phrase::DocChangeSuch)?;
+    let keyword = line.next_word(phrase::DocChangeSuch)?;
     match SYNTAX_BY_KEYWORD.iter().find(|(name, _)| *name == keyword.keyword()) {
         Some((_, syntax)) => syntax.parse(line),
-        None => Err(keyword.unknown_error(Phrase::DocChange, &names())),
+        None => Err(keyword.unknown_error(phrase::DocChange, &names())),
     }
 }
 
@@ -72,14 +72,14 @@ fn read_single_field_change(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<C
     let allowed_names: Vec<&str> = SYNTAX_BY_KEYWORD.iter().map(|(_, syntax)| syntax.first_term_name()).collect();
     node.check_fields_of("compare", &allowed_names)?;
     let [field] = node.fields()? else {
-        return Err(node.error(Phrase::DocOneChange));
+        return Err(node.error(phrase::DocOneChange));
     };
 
     let value = node.require_field(&field.name)?;
     Ok(match field.name.as_str() {
         "strategy" => Change::Strategy(read::read_strategy(&value)?),
-        "edition" => Change::Edition(Edition::ALL[value.choice_index(Phrase::DocEdition, &Edition::NAMES)?]),
-        "monitors" => Change::Monitors(value.read_integer(Phrase::DocMonitorCount, 1, limits::MONS_MAX)? as usize),
+        "edition" => Change::Edition(Edition::ALL[value.choice_index(phrase::DocEdition, &Edition::NAMES)?]),
+        "monitors" => Change::Monitors(value.read_integer(phrase::DocMonitorCount, 1, limits::MONS_MAX)? as usize),
         "until_ms" => Change::Until(read::read_time(node, "until_ms")?),
         "real" => Change::Real(value.text()?.to_owned()),
         "loss" => Change::Loss(read::read_probability(&value)?),
@@ -100,7 +100,7 @@ fn read_option_change(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change,
     {
         return Ok(Change::Option(index, OPTIONS[index].get(&options)));
     }
-    Err(node.error(Phrase::DocOneChange))
+    Err(node.error(phrase::DocOneChange))
 }
 
 /// Checks that `change` is valid for `scenario`. `scenario.compare` must hold only the changes that precede it.
@@ -111,11 +111,11 @@ pub(crate) fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Re
     if matches!(change, Change::Strategy(_))
         && let Some(rule) = scenario.rules_off.iter().find(stays_off)
     {
-        return Err(node.error(Phrase::RuleNeedsLuminous.with("rule", rule.name())));
+        return Err(node.error(phrase::RuleNeedsLuminous.with("rule", rule.name())));
     }
 
     if combines_recording_with_changes(&scenario.compare, change) {
-        return Err(node.error(Phrase::RealCombined));
+        return Err(node.error(phrase::RealCombined));
     }
 
     match change {
@@ -128,7 +128,7 @@ pub(crate) fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Re
         Change::Without(at, action) => {
             let is_scheduled = scenario.timeline().iter().any(|entry| entry.at == *at && entry.action == *action);
             if !is_scheduled {
-                return Err(node.error(Phrase::DocNoSuchAction.with("action", scenario.action_line(*at, action))));
+                return Err(node.error(phrase::DocNoSuchAction.with("action", scenario.action_line(*at, action))));
             }
             Ok(())
         }

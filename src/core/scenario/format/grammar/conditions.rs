@@ -10,7 +10,7 @@ use crate::scenario::format::print::Names;
 use crate::scenario::format::read::{MonResolver, check_time_order, read_time};
 use crate::scenario::format::text::{Line, TokenKind, object, push_field};
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// Defines the condition table. Each row gives the JSON shape, the condition's name, its text template, and the
 /// `Condition` variant with its fields in validation order.
@@ -98,7 +98,7 @@ impl Row<Condition> {
     fn read_item(&self, node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Condition, DocError> {
         match self.shape {
             Shape::Shorthand if node.as_text().is_some() => {}
-            Shape::Values if node.fields().is_ok() => return Err(node.mismatch_error(Phrase::DocText)),
+            Shape::Values if node.fields().is_ok() => return Err(node.mismatch_error(phrase::DocText)),
             Shape::Values => {}
             Shape::Once | Shape::Objects | Shape::Shorthand => {
                 node.check_fields_of(self.name, &self.syntax.field_names())?
@@ -143,7 +143,7 @@ pub(crate) fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Condit
         if row.syntax.terms.is_empty() {
             let is_true = value.bool()?;
             if !is_true {
-                return Err(value.error(Phrase::ExpectNever.with("name", row.name)));
+                return Err(value.error(phrase::ExpectNever.with("name", row.name)));
             }
         }
         // Pass the whole object, because the condition's field is also its argument: see `Row::field_name`.
@@ -158,9 +158,9 @@ pub(crate) fn parse_expect(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> 
     } else if line.eat("by") {
         "by_ms"
     } else {
-        return Err(line.expected_error(Phrase::DocWhen));
+        return Err(line.expected_error(phrase::DocWhen));
     };
-    let mut fields = vec![Field::new(time_field, line.parse_time(Phrase::DocTime)?)];
+    let mut fields = vec![Field::new(time_field, line.parse_time(phrase::DocTime)?)];
 
     let position = line.position();
     let is_negated = line.eat("never");
@@ -192,14 +192,14 @@ fn parse_conditions<'a>(line: &mut Line<'a>, fields: &mut Vec<Field>) -> Result<
 }
 
 fn parse_condition(line: &mut Line<'_>, fields: &mut Vec<Field>) -> Result<(), DocError> {
-    let keyword_token = line.next_word(Phrase::DocConditionSuch)?;
+    let keyword_token = line.next_word(phrase::DocConditionSuch)?;
     let position = keyword_token.position;
     let name = keyword_token.keyword();
     let Some(row) = find_row(&name, line) else {
         return Err(if keyword_token.kind == TokenKind::Unquoted {
-            keyword_token.unknown_error(Phrase::DocCondition, CONDITIONS)
+            keyword_token.unknown_error(phrase::DocCondition, CONDITIONS)
         } else {
-            keyword_token.expected_error(Phrase::DocConditionSuch)
+            keyword_token.expected_error(phrase::DocConditionSuch)
         });
     };
 
@@ -245,8 +245,8 @@ pub(crate) fn format_expect(fields: &[Field]) -> Option<String> {
     let mut parts = Vec::new();
     for field in fields {
         let text = match field.name.as_str() {
-            "at_ms" => ["at ", &Form::Time(Phrase::DocTime).format(&field.value)].concat(),
-            "by_ms" => ["by ", &Form::Time(Phrase::DocTime).format(&field.value)].concat(),
+            "at_ms" => ["at ", &Form::Time(phrase::DocTime).format(&field.value)].concat(),
+            "by_ms" => ["by ", &Form::Time(phrase::DocTime).format(&field.value)].concat(),
             "never" => "never".to_owned(),
             name => {
                 let row = ROWS.iter().find(|row| row.field_name() == name)?;

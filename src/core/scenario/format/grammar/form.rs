@@ -3,7 +3,7 @@
 use crate::scenario::format::keywords::{LIST_TERMINATORS, prefix_if_ambiguous};
 use crate::scenario::format::text::{Line, TokenKind, quote, quote_if_punctuated};
 use crate::scenario::syntax::{Data, DocError, Field, Number, Value, format_duration};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 /// The text syntax of one argument. A `Phrase` describes the expected input in error messages.
 #[derive(Clone, Copy)]
@@ -59,7 +59,7 @@ impl Form {
             Self::Scalar(expected) => line.parse_scalar(expected),
             Self::Time(expected) => line.parse_time(expected),
             Self::ClockOffset => line.parse_offset(),
-            Self::Latency => match line.parse_time_range(Phrase::DocLatency)? {
+            Self::Latency => match line.parse_time_range(phrase::DocLatency)? {
                 (min, Some(max)) => Ok(positioned(Data::List(vec![min, max]))),
                 (fixed_latency, None) => Ok(fixed_latency),
             },
@@ -75,7 +75,7 @@ impl Form {
                 if line.eat("none") {
                     Ok(positioned(Data::Text("none".to_owned())))
                 } else {
-                    parse_word(line, Phrase::DocInvariantSuch)
+                    parse_word(line, phrase::DocInvariantSuch)
                 }
             }
             Self::Mons(stop_words) => Ok(positioned(Data::List(line.parse_non_empty_mons(stop_words)?))),
@@ -106,7 +106,7 @@ impl Form {
             (Self::Latency, Data::List(bounds)) if bounds[0].data == bounds[1].data => self.format(&bounds[0]),
             (Self::Latency, Data::List(bounds)) => self.format_list(bounds, ".."),
             (Self::MonGroups, Data::List(groups)) => Self::Mon.format_list(groups, " | "),
-            (Self::Words, Data::List(items)) => Self::Word(Phrase::DocAnyWord).format_list(items, " "),
+            (Self::Words, Data::List(items)) => Self::Word(phrase::DocAnyWord).format_list(items, " "),
             (_, Data::List(items)) => self.format_list(items, " "),
             (Self::Text(_) | Self::Quoted(_), Data::Text(text)) => quote(text),
             (Self::Mon | Self::MonOrNone | Self::Mons(_) | Self::MonsOrAll, Data::Text(name)) => {
@@ -130,9 +130,9 @@ fn parse_word(line: &mut Line<'_>, expected: Phrase) -> Result<Value, DocError> 
 }
 
 fn parse_message_kinds(line: &mut Line<'_>) -> Result<Vec<Value>, DocError> {
-    let kinds = line.parse_list(LIST_TERMINATORS, |line| parse_word(line, Phrase::DocKindSuch))?;
+    let kinds = line.parse_list(LIST_TERMINATORS, |line| parse_word(line, phrase::DocKindSuch))?;
     if kinds.is_empty() {
-        return Err(line.expected_error(Phrase::DocKindSuch));
+        return Err(line.expected_error(phrase::DocKindSuch));
     }
     Ok(kinds)
 }
@@ -144,7 +144,7 @@ fn parse_mon_groups(line: &mut Line<'_>) -> Result<Vec<Value>, DocError> {
         groups.push(group.parse(line)?);
     }
     if groups.len() < 2 {
-        return Err(line.expected_error(Phrase::DocOtherSide));
+        return Err(line.expected_error(phrase::DocOtherSide));
     }
     Ok(groups)
 }

@@ -9,12 +9,12 @@ use crate::scenario::format::text::Line;
 use crate::scenario::limits;
 use crate::scenario::syntax::{Data, DocError, Field, Node};
 use crate::sim::{HealLink, MessageRef};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// A link: `0 -> 1` for one direction, or `0 - 1` for both.
 pub(crate) const LINK: Term<HealLink> = Term::new(
     link_form(parse_link),
-    |node, mons| read_link(node, mons)?.ok_or_else(|| node.error(Phrase::DocNoLink)),
+    |node, mons| read_link(node, mons)?.ok_or_else(|| node.error(phrase::DocNoLink)),
     |link, names| {
         let fields = vec![
             Field::new("from", names.mon_value(link.from)),
@@ -63,7 +63,7 @@ fn parse_link(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
 fn read_link(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Option<HealLink>, DocError> {
     if node.get("from").is_none() && node.get("to").is_none() {
         return match node.get("both") {
-            Some(both_node) => Err(both_node.error(Phrase::DocBoth)),
+            Some(both_node) => Err(both_node.error(phrase::DocBoth)),
             None => Ok(None),
         };
     }
@@ -71,7 +71,7 @@ fn read_link(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Option<HealLink>
     let from = mons.resolve(&node.require_field("from")?)?;
     let to = mons.resolve(&node.require_field("to")?)?;
     if from == to {
-        return Err(node.require_field("to")?.error(Phrase::DocSelfLink));
+        return Err(node.require_field("to")?.error(phrase::DocSelfLink));
     }
     Ok(Some(HealLink { from, to, both: node.read_flag("both")? }))
 }
@@ -81,7 +81,7 @@ fn read_two_way_link(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Option<(
         let is_two_way = both_node.bool()?;
         if !is_two_way {
             let action_name = node.require_field("do")?.text()?;
-            return Err(both_node.error(Phrase::DocOneWay.with("word", action_name)));
+            return Err(both_node.error(phrase::DocOneWay.with("word", action_name)));
         }
     }
     let link = read_link(node, mons)?;
@@ -129,6 +129,6 @@ fn read_message(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<MessageRef, D
     let kind = KIND.field(node, "message", mons)?;
     // A link spans several fields of `node`, so it needs no field name.
     let HealLink { from, to, .. } = LINK.field(node, "", mons)?;
-    let ordinal = node.require_field("ordinal")?.read_integer(Phrase::DocOrdinal, 1, limits::ORDINAL_MAX)? as u32;
+    let ordinal = node.require_field("ordinal")?.read_integer(phrase::DocOrdinal, 1, limits::ORDINAL_MAX)? as u32;
     Ok(MessageRef { kind, from, to, ordinal })
 }

@@ -12,7 +12,7 @@ use crate::scenario::format::read::{
 use crate::scenario::limits;
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, closest_match};
 use crate::sim::{How, Share};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 type ReadFn<T> = fn(&Node<'_>, &MonResolver<'_>) -> Result<T, DocError>;
 
@@ -60,8 +60,8 @@ impl<T> Term<T> {
 macro_rules! integer_term {
     ($phrase:ident, $description:ident, $lowest:expr, $highest:expr) => {
         Term::new(
-            Form::Scalar(Phrase::$phrase),
-            |node, _| Ok(node.read_integer(Phrase::$description, $lowest, $highest)? as _),
+            Form::Scalar(phrase::$phrase),
+            |node, _| Ok(node.read_integer(phrase::$description, $lowest, $highest)? as _),
             |count, _| Number::whole(u64::from(*count)).into(),
         )
     };
@@ -123,7 +123,7 @@ fn read_groups(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Vec<MonId>
         for mon_node in group_node.items()? {
             let id = mons.resolve(&mon_node)?;
             if seen_mons.contains(&id) {
-                return Err(mon_node.error(Phrase::DocTwoSides));
+                return Err(mon_node.error(phrase::DocTwoSides));
             }
             seen_mons.push(id);
         }
@@ -131,20 +131,20 @@ fn read_groups(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Vec<MonId>
     }
 
     if groups.len() < 2 {
-        return Err(node.error(Phrase::DocOneGroup));
+        return Err(node.error(phrase::DocOneGroup));
     }
     Ok(groups)
 }
 
 pub(crate) const STATE: Term<State> = Term::new(
-    Form::Word(Phrase::DocStateSuch),
-    |node, _| Ok(State::ALL[node.choice_index(Phrase::DocState, &State::NAMES)?]),
+    Form::Word(phrase::DocStateSuch),
+    |node, _| Ok(State::ALL[node.choice_index(phrase::DocState, &State::NAMES)?]),
     |state, _| state.name().into(),
 );
 
 pub(crate) const KIND: Term<Kind> = Term::new(
-    Form::Word(Phrase::DocKindSuch),
-    |node, _| Ok(Kind::ALL[node.choice_index(Phrase::DocKind, &Kind::NAMES)?]),
+    Form::Word(phrase::DocKindSuch),
+    |node, _| Ok(Kind::ALL[node.choice_index(phrase::DocKind, &Kind::NAMES)?]),
     |kind, _| kind.name().into(),
 );
 
@@ -153,7 +153,7 @@ pub(crate) const KINDS: Term<Vec<Kind>> = Term::new(
     |node, mons| {
         let kinds: Vec<Kind> = node.items_or_self().map(|kind| (KIND.read)(&kind, mons)).collect::<Result<_, _>>()?;
         if kinds.is_empty() {
-            return Err(node.mismatch_error(Phrase::DocSomeKind));
+            return Err(node.mismatch_error(phrase::DocSomeKind));
         }
         Ok(kinds)
     },
@@ -161,10 +161,10 @@ pub(crate) const KINDS: Term<Vec<Kind>> = Term::new(
 );
 
 pub(crate) const STRATEGY: Term<Strategy> =
-    Term::new(Form::Word(Phrase::DocStrategy), |node, _| read_strategy(node), |strategy, _| strategy.name().into());
+    Term::new(Form::Word(phrase::DocStrategy), |node, _| read_strategy(node), |strategy, _| strategy.name().into());
 
 pub(crate) const LOCATION: Term<String> = Term::new(
-    Form::Word(Phrase::DocLocation),
+    Form::Word(phrase::DocLocation),
     |node, _| {
         let location = node.text()?;
         check_location(location).map_err(|message| node.error(message))?;
@@ -174,20 +174,20 @@ pub(crate) const LOCATION: Term<String> = Term::new(
 );
 
 pub(crate) const INSTANT: Term<Time> = Term::new(
-    Form::Time(Phrase::DocTime),
-    |node, _| Ok(Time(node.read_micros(Phrase::DocTime, limits::TIME_MAX)?)),
+    Form::Time(phrase::DocTime),
+    |node, _| Ok(Time(node.read_micros(phrase::DocTime, limits::TIME_MAX)?)),
     |at, _| (*at).into(),
 );
 
 pub(crate) const DURATION: Term<Span> = Term::new(
-    Form::Time(Phrase::DocLength),
-    |node, _| Ok(Span(node.read_micros(Phrase::DocOutage, limits::TIME_MAX)?)),
+    Form::Time(phrase::DocLength),
+    |node, _| Ok(Span(node.read_micros(phrase::DocOutage, limits::TIME_MAX)?)),
     |span, _| (*span).into(),
 );
 
 pub(crate) const DELAY: Term<Span> = Term::new(
-    Form::Time(Phrase::DocHowMuchLater),
-    |node, _| Ok(Span(node.read_micros(Phrase::DocDelay, limits::LATENCY_MAX)?)),
+    Form::Time(phrase::DocHowMuchLater),
+    |node, _| Ok(Span(node.read_micros(phrase::DocDelay, limits::LATENCY_MAX)?)),
     |span, _| (*span).into(),
 );
 
@@ -195,13 +195,13 @@ pub(crate) const OFFSET: Term<ClockOffset> =
     Term::new(Form::ClockOffset, |node, _| read_clock_offset(node), |offset, _| encode_clock_offset(*offset));
 
 fn read_clock_offset(node: &Node<'_>) -> Result<ClockOffset, DocError> {
-    let not_millis_error = || node.mismatch_error(Phrase::DocOffsetMillis);
+    let not_millis_error = || node.mismatch_error(phrase::DocOffsetMillis);
     let (is_negative, magnitude) = node.as_number().ok_or_else(not_millis_error)?.split_sign();
     let magnitude_ms = magnitude.as_whole().ok_or_else(not_millis_error)?;
 
     match i32::try_from(magnitude_ms) {
         Ok(ms) if ms <= ClockOffset::MAX.as_ms() => Ok(ClockOffset::from_ms(if is_negative { -ms } else { ms })),
-        _ => Err(node.mismatch_error(Phrase::DocOffsetLimit)),
+        _ => Err(node.mismatch_error(phrase::DocOffsetLimit)),
     }
 }
 
@@ -212,8 +212,8 @@ fn encode_clock_offset(offset: ClockOffset) -> Value {
 }
 
 pub(crate) const LEASE: Term<LeaseState> = Term::new(
-    Form::Word(Phrase::DocLeaseStateSuch),
-    |node, _| Ok(LeaseState::ALL[node.choice_index(Phrase::DocLeaseState, &LeaseState::NAMES)?]),
+    Form::Word(phrase::DocLeaseStateSuch),
+    |node, _| Ok(LeaseState::ALL[node.choice_index(phrase::DocLeaseState, &LeaseState::NAMES)?]),
     |state, _| state.name().into(),
 );
 
@@ -224,15 +224,15 @@ pub(crate) const LATENCY: Term<(Span, Span)> = Term::new(
 );
 
 pub(crate) const LOSS: Term<Share> = Term::new(
-    Form::Scalar(Phrase::DocHowMuchLost),
+    Form::Scalar(phrase::DocHowMuchLost),
     |node, _| read_probability(node),
     |loss_rate, _| Number::millionths(loss_rate.0.into()).into(),
 );
 
 /// The `how` argument of `kill`: true to kill the whole host, and false to kill only the process.
 pub(crate) const WITH_HOST: Term<bool> = Term::new(
-    Form::Word(Phrase::DocHow),
-    |node, _| Ok(node.choice_index(Phrase::DocWay, &["process", "host"])? == 1),
+    Form::Word(phrase::DocHow),
+    |node, _| Ok(node.choice_index(phrase::DocWay, &["process", "host"])? == 1),
     |with_host, _| {
         if *with_host { "host".into() } else { Data::Null.into() }
     },
@@ -240,14 +240,14 @@ pub(crate) const WITH_HOST: Term<bool> = Term::new(
 .with_default(|| false);
 
 pub(crate) const CUT_MODE: Term<How> = Term::new(
-    Form::Word(Phrase::DocHow),
-    |node, _| Ok(How::ALL[node.choice_index(Phrase::DocWay, &How::NAMES)?]),
+    Form::Word(phrase::DocHow),
+    |node, _| Ok(How::ALL[node.choice_index(phrase::DocWay, &How::NAMES)?]),
     |how, _| if *how == How::Drop { Data::Null.into() } else { how.name().into() },
 )
 .with_default(How::default);
 
 pub(crate) const BRANCH: Term<Branch> =
-    Term::new(Form::Word(Phrase::DocBranchSuch), |node, _| read_branch(node), |branch, _| branch.id().into());
+    Term::new(Form::Word(phrase::DocBranchSuch), |node, _| read_branch(node), |branch, _| branch.id().into());
 
 fn read_branch(node: &Node<'_>) -> Result<Branch, DocError> {
     let text = node.text()?;
@@ -257,8 +257,8 @@ fn read_branch(node: &Node<'_>) -> Result<Branch, DocError> {
 
     let known_ids: Vec<&str> = BRANCHES.iter().map(|branch| branch.id()).collect();
     match closest_match(text, &known_ids) {
-        Some(_) => Err(node.unknown_word_error(Phrase::DocBranch, text, &known_ids)),
-        None => Err(node.mismatch_error(Phrase::DocBranchId)),
+        Some(_) => Err(node.unknown_word_error(phrase::DocBranch, text, &known_ids)),
+        None => Err(node.mismatch_error(phrase::DocBranchId)),
     }
 }
 
@@ -275,7 +275,7 @@ fn read_invariant(node: &Node<'_>) -> Result<Option<String>, DocError> {
     let number_text = text.strip_prefix("SAFE-").map(|rest| rest.trim_end_matches(['a', 'b', 'c']));
     match number_text.and_then(|digits| digits.parse::<u8>().ok()) {
         Some(1..=11) if text.len() <= 8 => Ok(Some(text.to_owned())),
-        _ => Err(node.mismatch_error(Phrase::DocInvariant)),
+        _ => Err(node.mismatch_error(phrase::DocInvariant)),
     }
 }
 

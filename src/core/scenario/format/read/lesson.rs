@@ -6,17 +6,17 @@ use crate::scenario::format::text::quote;
 use crate::scenario::lesson::{QuestionKind, TaskRules, Translations};
 use crate::scenario::syntax::{DocError, Node};
 use crate::scenario::{Answer, By, Note, Question, Scenario, Scripted, limits, read_conditions};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 /// The fields that restrict which actions may be used to solve a task.
 const TASK_RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
 
 pub(super) fn read_notes(doc: &Node<'_>) -> Result<Vec<Note>, DocError> {
     let mut notes = read_list(doc, "notes", |node| {
-        node.check_fields(Phrase::DocNoteField, &["at_ms", "text", "text_in"])?;
+        node.check_fields(phrase::DocNoteField, &["at_ms", "text", "text_in"])?;
         let at = read_time(node, "at_ms")?;
-        let text = read_text(&node.require_field("text")?, Phrase::DocNote, limits::NOTE_MAX)?;
-        let translations = read_translations(node, "text", Phrase::DocNote, limits::NOTE_MAX)?;
+        let text = read_text(&node.require_field("text")?, phrase::DocNote, limits::NOTE_MAX)?;
+        let translations = read_translations(node, "text", phrase::DocNote, limits::NOTE_MAX)?;
         Ok(Note { at, text, translations })
     })?;
     notes.sort_by_cached_key(|note| note.at.as_micros());
@@ -52,12 +52,12 @@ pub(super) fn read_translations(
         let language_tag = entry.name.as_str();
         let value = translations_node.require_field(language_tag)?;
         if !is_language_tag(language_tag) {
-            return Err(value.error(Phrase::DocLanguageTag.with("tag", language_tag)).at(entry.at));
+            return Err(value.error(phrase::DocLanguageTag.with("tag", language_tag)).at(entry.at));
         }
 
         let text = read_text(&value, label, max_chars)?;
         if text_by_language.insert(language_tag.to_owned(), text).is_some() {
-            return Err(value.error(Phrase::DocTwice.with("name", language_tag)).at(entry.at));
+            return Err(value.error(phrase::DocTwice.with("name", language_tag)).at(entry.at));
         }
     }
     Ok(text_by_language)
@@ -68,7 +68,7 @@ fn is_language_tag(tag: &str) -> bool {
 }
 
 fn read_question_kind(node: &Node<'_>) -> Result<QuestionKind, DocError> {
-    Ok(QuestionKind::ALL[node.choice_index(Phrase::DocQuestionKind, &QuestionKind::NAMES)?])
+    Ok(QuestionKind::ALL[node.choice_index(phrase::DocQuestionKind, &QuestionKind::NAMES)?])
 }
 
 fn read_action_name(node: &Node<'_>) -> Result<&'static str, DocError> {
@@ -76,7 +76,7 @@ fn read_action_name(node: &Node<'_>) -> Result<&'static str, DocError> {
     let known_actions = actions::names();
     match known_actions.iter().find(|name| **name == text) {
         Some(name) => Ok(name),
-        None => Err(node.unknown_word_error(Phrase::DocAction, text, &known_actions)),
+        None => Err(node.unknown_word_error(phrase::DocAction, text, &known_actions)),
     }
 }
 
@@ -89,28 +89,28 @@ struct QuestionReader<'a> {
 impl QuestionReader<'_> {
     fn read_question(&mut self, node: &Node<'_>) -> Result<Question, DocError> {
         let fields = ["at_ms", "question", "answers", "id", "kind", "question_in", "replay_ms"];
-        node.check_fields(Phrase::DocQuestionField, &[&fields[..], &TASK_RULE_FIELDS].concat())?;
+        node.check_fields(phrase::DocQuestionField, &[&fields[..], &TASK_RULE_FIELDS].concat())?;
 
         let answers = read_list(node, "answers", |answer| self.read_answer(answer, node))?;
         if answers.is_empty() {
-            return Err(node.error(Phrase::DocNoAnswers));
+            return Err(node.error(phrase::DocNoAnswers));
         }
         let at = read_time(node, "at_ms")?;
-        let prompt = read_text(&node.require_field("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?;
+        let prompt = read_text(&node.require_field("question")?, phrase::DocQuestion, limits::NOTE_MAX)?;
 
         let question = Question {
             at,
             id: node.get("id").map(|id| self.read_id(&id)).transpose()?,
             kind: node.get("kind").map(|kind| read_question_kind(&kind)).transpose()?,
             prompt,
-            translations: read_translations(node, "question", Phrase::DocQuestion, limits::NOTE_MAX)?,
+            translations: read_translations(node, "question", phrase::DocQuestion, limits::NOTE_MAX)?,
             answers,
             replay: node.get("replay_ms").map(|_| read_time(node, "replay_ms")).transpose()?,
             rules: self.read_rules(node)?,
         };
 
         if question.replay.is_some_and(|from| from < at) {
-            return Err(node.require_field("replay_ms")?.error(Phrase::DocReplayTooEarly));
+            return Err(node.require_field("replay_ms")?.error(phrase::DocReplayTooEarly));
         }
         self.check_fields_match_kind(node, &question)?;
         Ok(question)
@@ -120,10 +120,10 @@ impl QuestionReader<'_> {
         let id = node.text()?.to_owned();
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
         if id.len() > limits::NAME_MAX || !id.starts_with(char::is_alphanumeric) || !id.bytes().all(is_allowed) {
-            return Err(node.mismatch_error(Phrase::DocQuestionId));
+            return Err(node.mismatch_error(phrase::DocQuestionId));
         }
         if self.seen_ids.contains(&id) {
-            return Err(node.error(Phrase::DocDuplicateId.with("id", id)));
+            return Err(node.error(phrase::DocDuplicateId.with("id", id)));
         }
 
         self.seen_ids.push(id.clone());
@@ -131,18 +131,18 @@ impl QuestionReader<'_> {
     }
 
     fn read_answer(&self, node: &Node<'_>, question: &Node<'_>) -> Result<Answer, DocError> {
-        node.check_fields(Phrase::DocAnswerField, &["text", "right", "because", "text_in", "because_in", "script"])?;
+        node.check_fields(phrase::DocAnswerField, &["text", "right", "because", "text_in", "because_in", "script"])?;
 
-        let text = read_text(&node.require_field("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?;
+        let text = read_text(&node.require_field("text")?, phrase::DocAnswer, limits::NOTE_MAX)?;
         let is_correct = node.read_flag("right")?;
         let explanation =
-            node.get("because").map(|node| read_text(&node, Phrase::DocNote, limits::NOTE_MAX)).transpose()?;
+            node.get("because").map(|node| read_text(&node, phrase::DocNote, limits::NOTE_MAX)).transpose()?;
 
         let mut script = read_list(node, "script", |entry| self.read_answer_action(entry, question))?;
         script.sort_by_cached_key(|scripted| scripted.at.as_micros());
 
-        let text_translations = read_translations(node, "text", Phrase::DocAnswer, limits::NOTE_MAX)?;
-        let explanation_translations = read_translations(node, "because", Phrase::DocNote, limits::NOTE_MAX)?;
+        let text_translations = read_translations(node, "text", phrase::DocAnswer, limits::NOTE_MAX)?;
+        let explanation_translations = read_translations(node, "because", phrase::DocNote, limits::NOTE_MAX)?;
         Ok(Answer { text, text_translations, is_correct, explanation, explanation_translations, script })
     }
 
@@ -151,7 +151,7 @@ impl QuestionReader<'_> {
         let asked_at = read_time(question, "at_ms")?;
         // An answer's actions must come after the question, so that they cannot change the state being asked about.
         if at <= asked_at {
-            return Err(node.require_field("at_ms")?.error(Phrase::DocAnswerTooEarly));
+            return Err(node.require_field("at_ms")?.error(phrase::DocAnswerTooEarly));
         }
         Ok(Scripted { at, action: actions::read(node, self.mons, &["at_ms"])?, by: By::Author })
     }
@@ -160,7 +160,7 @@ impl QuestionReader<'_> {
         let forbid = read_list(node, "forbid", read_action_name)?;
         let only = read_list(node, "only", read_action_name)?;
         let limit = match node.get("limit") {
-            Some(limit) => Some(limit.read_integer(Phrase::DocActionLimit, 1, limits::SCRIPT_MAX as u64)? as u32),
+            Some(limit) => Some(limit.read_integer(phrase::DocActionLimit, 1, limits::SCRIPT_MAX as u64)? as u32),
             None => None,
         };
         let require = read_list(node, "require", |action| actions::read(action, self.mons, &[]))?;
@@ -172,7 +172,7 @@ impl QuestionReader<'_> {
         if !question.is_task() {
             for name in TASK_RULE_FIELDS {
                 if let Some(rule) = node.get(name) {
-                    return Err(rule.error(Phrase::DocRuleOfChoice.with("name", name)));
+                    return Err(rule.error(phrase::DocRuleOfChoice.with("name", name)));
                 }
             }
             return Ok(());
@@ -188,10 +188,10 @@ impl QuestionReader<'_> {
             _ => return Err(answers.error(self.goal_advice(question))),
         };
         let Some(answer) = answers.items()?.next() else {
-            return Err(answers.error(Phrase::DocTaskAnswers));
+            return Err(answers.error(phrase::DocTaskAnswers));
         };
         if let Some(script) = answer.get("script") {
-            return Err(script.error(Phrase::DocTaskScript));
+            return Err(script.error(phrase::DocTaskScript));
         }
 
         // Validate the goal only if `kind` is given, so that older documents, which omit it, still load. Skip goals
@@ -206,10 +206,10 @@ impl QuestionReader<'_> {
 
     /// Says how to write the goal of a task whose answers are not a single, correct one.
     fn goal_advice(&self, question: &Question) -> LocalizedText {
-        let Some(goal) = question.answers_as_goal() else { return Phrase::DocTaskAnswers.into() };
+        let Some(goal) = question.answers_as_goal() else { return phrase::DocTaskAnswers.into() };
         if question.answers.len() > 1 && read_conditions(&goal, self.scenario).is_err() {
-            return Phrase::DocTaskAnswers.into();
+            return phrase::DocTaskAnswers.into();
         }
-        Phrase::DocTaskGoal.with("marked_goal", quote(&goal) + "*")
+        phrase::DocTaskGoal.with("marked_goal", quote(&goal) + "*")
     }
 }

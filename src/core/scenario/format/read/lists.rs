@@ -2,7 +2,7 @@
 
 use crate::scenario::limits;
 use crate::scenario::syntax::{DocError, Node};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 pub(super) fn read_list<T>(
     doc: &Node<'_>,
@@ -17,7 +17,7 @@ pub(super) fn read_list<T>(
         // Exempt the script here, because its length is checked later, together with the actions that `every` lines
         // add.
         if items.len() == limits::LINES_MAX && name != "script" {
-            errors.push(item.error(Phrase::DocLongList.with("name", name).with("most", limits::LINES_MAX as u64)));
+            errors.push(item.error(phrase::DocLongList.with("name", name).with("most", limits::LINES_MAX as u64)));
             break;
         }
         match read_item(&item) {

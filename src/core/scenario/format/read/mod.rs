@@ -7,8 +7,7 @@ mod mons;
 pub use mons::{MonResolver, check_location, check_name, extend_monitors};
 
 use super::grammar::{actions, changes, conditions as grammar};
-use super::keywords;
-use super::keywords::{IMPORT_COMMANDS, MODERN_ACTIONS, command_shows_quorum};
+use super::keywords::{self, IMPORT_COMMANDS, MODERN_ACTIONS, command_shows_quorum};
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{Edition, ElectionRule, MonId, Options, Span, Strategy, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
@@ -17,7 +16,7 @@ use crate::scenario::{
     Scripted, Then, When, limits,
 };
 use crate::sim::{Action, Network, Session, Share, Starts};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 use lists::{for_each_action, read_list};
 
 pub(crate) type Reader = fn(&Value) -> Result<Scenario, DocError>;
@@ -39,11 +38,11 @@ pub(crate) fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
 /// Reads everything except the questions and the comparison, whose code a figure does not download.
 pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
     let doc = Node::root(value);
-    doc.check_fields(Phrase::DocScenarioField, &super::text::top_level_field_names())?;
+    doc.check_fields(phrase::DocScenarioField, &super::text::top_level_field_names())?;
     if let Some(node) = doc.get("monscope")
         && node.as_number().and_then(Number::as_whole) != Some(keywords::FORMAT_VERSION)
     {
-        return Err(node.mismatch_error(Phrase::DocVersion));
+        return Err(node.mismatch_error(phrase::DocVersion));
     }
 
     let mut scenario = Scenario::of(0);
@@ -95,9 +94,9 @@ pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
 
 fn read_title(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
     if let Some(node) = doc.get("title") {
-        scenario.title = read_text(&node, Phrase::DocTitle, limits::TITLE_MAX)?;
+        scenario.title = read_text(&node, phrase::DocTitle, limits::TITLE_MAX)?;
     }
-    scenario.title_translations = lesson::read_translations(doc, "title", Phrase::DocTitle, limits::TITLE_MAX)?;
+    scenario.title_translations = lesson::read_translations(doc, "title", phrase::DocTitle, limits::TITLE_MAX)?;
     Ok(())
 }
 
@@ -105,7 +104,7 @@ fn read_title(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
 fn read_cluster_settings(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
     scenario.monmap_epoch = read_monmap_epoch(doc)?;
     if let Some(node) = doc.get("edition") {
-        scenario.edition = Edition::ALL[node.choice_index(Phrase::DocEdition, &Edition::NAMES)?];
+        scenario.edition = Edition::ALL[node.choice_index(phrase::DocEdition, &Edition::NAMES)?];
     }
     if let Some(node) = doc.get("strategy") {
         scenario.strategy = read_strategy(&node)?;
@@ -117,25 +116,25 @@ fn read_cluster_settings(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), 
         read_rules_off(&node, scenario)?;
     }
     scenario.rank_order = match doc.get("ranks") {
-        Some(node) => RankOrder::ALL[node.choice_index(Phrase::DocRankOrder, &RankOrder::NAMES)?],
+        Some(node) => RankOrder::ALL[node.choice_index(phrase::DocRankOrder, &RankOrder::NAMES)?],
         None => scenario.default_rank_order(),
     };
     if let Some(node) = doc.get("fsid") {
-        scenario.fsid = Some(read_text(&node, Phrase::DocFsid, limits::NAME_MAX)?);
+        scenario.fsid = Some(read_text(&node, phrase::DocFsid, limits::NAME_MAX)?);
     }
     Ok(())
 }
 
 fn read_engine_and_seed(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
     if let Some(node) = doc.get("engine") {
-        let engine = node.read_integer(Phrase::DocEngine, 1, u32::MAX.into())?;
+        let engine = node.read_integer(phrase::DocEngine, 1, u32::MAX.into())?;
         scenario.engine = Some(engine as u32);
     }
     if let Some(node) = doc.get("seed") {
         // The seed may be a string, because JavaScript numbers cannot represent every `u64`.
         scenario.seed = match node.as_text().and_then(|text| text.parse().ok()) {
             Some(seed) => seed,
-            None => node.read_integer(Phrase::DocSeed, 0, u64::MAX)?,
+            None => node.read_integer(phrase::DocSeed, 0, u64::MAX)?,
         };
     }
     Ok(())
@@ -188,7 +187,7 @@ fn check_script_length(doc: &Node<'_>, scenario: &Scenario) -> Result<(), DocErr
     // Report the error at the `every` line that adds the most actions, if there is one.
     let largest_every_line = node.items_or_self().zip(&scenario.every).max_by_key(|(_, every)| every.count());
     let position = largest_every_line.map_or(node.value.at, |(item, _)| item.value.at);
-    let message = Phrase::DocLongScript.with("count", total_count).with("most", limits::SCRIPT_MAX as u64);
+    let message = phrase::DocLongScript.with("count", total_count).with("most", limits::SCRIPT_MAX as u64);
     Err(node.error(message).at(position))
 }
 
@@ -196,7 +195,7 @@ fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocEr
     let mons_by_rank = scenario.by_rank();
     for node in list.items_or_self() {
         if scenario.compare.len() == limits::CHANGES_MAX {
-            let message = Phrase::DocLongList.with("name", "compare").with("most", limits::CHANGES_MAX as u64);
+            let message = phrase::DocLongList.with("name", "compare").with("most", limits::CHANGES_MAX as u64);
             return Err(node.error(message));
         }
         let change = changes::read(&node, &MonResolver::new(&scenario.monitors, &mons_by_rank))?;
@@ -213,7 +212,7 @@ fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocEr
 pub(crate) fn read_change(value: &Value, scenario: &Scenario) -> Result<Change, DocError> {
     let doc = Node::root(value);
     let list = doc.require_field("compare")?;
-    let node = list.items_or_self().next().ok_or_else(|| list.error(Phrase::DocOneChange))?;
+    let node = list.items_or_self().next().ok_or_else(|| list.error(phrase::DocOneChange))?;
     let change = changes::read(&node, &MonResolver::new(&scenario.monitors, &scenario.by_rank()))?;
     check_action(&node, scenario)?;
     Ok(change)
@@ -230,7 +229,7 @@ pub fn read_action(value: &Value, scenario: &Scenario) -> Result<Action, DocErro
 /// conditions.
 pub(crate) fn read_first_expectation(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
     let doc = Node::root(value);
-    let no_condition_error = || doc.error(Phrase::DocNoCondition);
+    let no_condition_error = || doc.error(phrase::DocNoCondition);
     let list = doc.get("expect").ok_or_else(no_condition_error)?;
     let node = list.items_or_self().next().ok_or_else(no_condition_error)?;
     let expect = read_expectation(&node, &MonResolver::new(&scenario.monitors, &scenario.by_rank()))?;
@@ -238,19 +237,19 @@ pub(crate) fn read_first_expectation(value: &Value, scenario: &Scenario) -> Resu
 }
 
 pub(crate) fn read_strategy(node: &Node<'_>) -> Result<Strategy, DocError> {
-    Ok(Strategy::ALL[node.choice_index(Phrase::DocStrategy, &Strategy::NAMES)?])
+    Ok(Strategy::ALL[node.choice_index(phrase::DocStrategy, &Strategy::NAMES)?])
 }
 
 /// Reads an election rule, and whether it is off. A name alone means that it is. Errors mention `statement_keyword`.
 pub(crate) fn read_rule(node: &Node<'_>, statement_keyword: &str) -> Result<(ElectionRule, bool), DocError> {
-    let read_name = |name: &Node<'_>| Ok(ElectionRule::ALL[name.choice_index(Phrase::DocRule, &ElectionRule::NAMES)?]);
+    let read_name = |name: &Node<'_>| Ok(ElectionRule::ALL[name.choice_index(phrase::DocRule, &ElectionRule::NAMES)?]);
     let is_object = node.fields().is_ok();
     if !is_object {
         return Ok((read_name(node)?, true));
     }
 
     node.check_fields_of(statement_keyword, &["rule", "state"])?;
-    let is_off = node.require_field("state")?.choice_index(Phrase::DocRuleState, &["on", "off"])? == 1;
+    let is_off = node.require_field("state")?.choice_index(phrase::DocRuleState, &["on", "off"])? == 1;
     let rule = read_name(&node.require_field("rule")?)?;
     Ok((rule, is_off))
 }
@@ -260,7 +259,7 @@ fn read_rules_off(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocErr
     for node in list.items()? {
         let (rule, is_off) = read_rule(&node, "rule")?;
         if named_rules.contains(&rule) {
-            return Err(node.error(Phrase::DocTwice.with("name", rule.name())));
+            return Err(node.error(phrase::DocTwice.with("name", rule.name())));
         }
         named_rules.push(rule);
         scenario.rules_off = scenario.rules_off.with(rule, is_off);
@@ -270,15 +269,15 @@ fn read_rules_off(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocErr
 }
 
 fn read_overlay(node: &Node<'_>) -> Result<Overlay, DocError> {
-    Ok(Overlay::ALL[node.choice_index(Phrase::DocOverlay, &Overlay::NAMES)?])
+    Ok(Overlay::ALL[node.choice_index(phrase::DocOverlay, &Overlay::NAMES)?])
 }
 
 fn read_hide(node: &Node<'_>) -> Result<Hide, DocError> {
-    node.check_fields(Phrase::DocHideField, &["details", "until_ms"])?;
+    node.check_fields(phrase::DocHideField, &["details", "until_ms"])?;
     let details = node.require_field("details")?;
     let concepts = read_list(node, "details", read_concept)?;
     if concepts.is_empty() {
-        return Err(details.mismatch_error(Phrase::DocConcept));
+        return Err(details.mismatch_error(phrase::DocConcept));
     }
 
     let until = node.get("until_ms").map(|_| read_time(node, "until_ms")).transpose()?;
@@ -286,11 +285,11 @@ fn read_hide(node: &Node<'_>) -> Result<Hide, DocError> {
 }
 
 fn read_concept(node: &Node<'_>) -> Result<Concept, DocError> {
-    Ok(Concept::ALL[node.choice_index(Phrase::DocConcept, &Concept::NAMES)?])
+    Ok(Concept::ALL[node.choice_index(phrase::DocConcept, &Concept::NAMES)?])
 }
 
 pub(crate) fn require_modern(node: &Node<'_>, edition: Edition) -> Result<(), DocError> {
-    if edition == Edition::Modern { Ok(()) } else { Err(node.error(Phrase::DocNeedsModern)) }
+    if edition == Edition::Modern { Ok(()) } else { Err(node.error(phrase::DocNeedsModern)) }
 }
 
 /// Checks that the scenario's edition and session type support the action.
@@ -313,7 +312,7 @@ pub(super) fn check_action(action: &Node<'_>, scenario: &Scenario) -> Result<(),
 /// Rejects a nonzero loss rate if the session type cannot lose messages.
 pub(super) fn check_loss(loss_node: &Node<'_>, session: Session) -> Result<(), DocError> {
     let is_zero = loss_node.as_number().is_none_or(Number::is_zero);
-    if is_zero || session.supports_loss() { Ok(()) } else { Err(loss_node.error(Phrase::DocLossless)) }
+    if is_zero || session.supports_loss() { Ok(()) } else { Err(loss_node.error(phrase::DocLossless)) }
 }
 
 /// Applies the `as_now` field, which sets whether the monitors that were out of quorum in an imported cluster start
@@ -335,7 +334,7 @@ fn set_out_of_quorum_start_state(starts_down: bool, scenario: &mut Scenario) {
 /// Reads the epoch of the initial monmap, which is 0 for a new cluster.
 fn read_monmap_epoch(doc: &Node<'_>) -> Result<u32, DocError> {
     let is_new = match doc.get("cluster") {
-        Some(node) => node.choice_index(Phrase::DocClusterKind, &["existing", "new"])? == 1,
+        Some(node) => node.choice_index(phrase::DocClusterKind, &["existing", "new"])? == 1,
         None => false,
     };
     let Some(node) = doc.get("monmap_epoch") else {
@@ -344,9 +343,9 @@ fn read_monmap_epoch(doc: &Node<'_>) -> Result<u32, DocError> {
 
     let is_zero = node.as_number().is_some_and(Number::is_zero);
     if is_new != is_zero {
-        return Err(node.error(Phrase::DocNewCluster));
+        return Err(node.error(phrase::DocNewCluster));
     }
-    Ok(node.read_integer(Phrase::DocMonmapEpoch, 0, limits::EPOCH_MAX)? as u32)
+    Ok(node.read_integer(phrase::DocMonmapEpoch, 0, limits::EPOCH_MAX)? as u32)
 }
 
 /// Returns the field `name`, treating an empty value as missing.
@@ -365,11 +364,11 @@ fn is_empty_value(node: &Node<'_>) -> bool {
 }
 
 fn read_network(node: &Node<'_>) -> Result<Network, DocError> {
-    node.check_fields(Phrase::DocNetworkField, &["latency_ms", "loss", "duplicate", "session"])?;
+    node.check_fields(phrase::DocNetworkField, &["latency_ms", "loss", "duplicate", "session"])?;
 
     let mut network = Network::default();
     if let Some(session) = node.get("session") {
-        network.session = Session::ALL[session.choice_index(Phrase::DocSession, &Session::NAMES)?];
+        network.session = Session::ALL[session.choice_index(phrase::DocSession, &Session::NAMES)?];
     }
     if let Some(loss) = node.get("loss") {
         network.loss = read_probability(&loss)?;
@@ -378,7 +377,7 @@ fn read_network(node: &Node<'_>) -> Result<Network, DocError> {
     if let Some(duplicate) = node.get("duplicate") {
         network.duplicate = read_probability(&duplicate)?;
         if network.duplicate > Share::NONE && network.session != Session::Lossy {
-            return Err(duplicate.error(Phrase::DocNoDuplicates));
+            return Err(duplicate.error(phrase::DocNoDuplicates));
         }
     }
     if let Some(latency) = node.get("latency_ms") {
@@ -390,7 +389,7 @@ fn read_network(node: &Node<'_>) -> Result<Network, DocError> {
 pub(crate) fn read_probability(node: &Node<'_>) -> Result<Share, DocError> {
     match node.as_number().and_then(|number| number.scaled(1_000_000)) {
         Some(millionths) if millionths <= u64::from(Share::ALL.0) => Ok(Share(millionths as u32)),
-        _ => Err(node.mismatch_error(Phrase::DocShare)),
+        _ => Err(node.mismatch_error(phrase::DocShare)),
     }
 }
 
@@ -398,13 +397,13 @@ pub(crate) fn read_probability(node: &Node<'_>) -> Result<Share, DocError> {
 pub(crate) fn read_latency_range(node: &Node<'_>) -> Result<(Span, Span), DocError> {
     let mut bounds = Vec::new();
     for bound in node.items_or_self() {
-        bounds.push(Span(bound.read_micros(Phrase::DocLatency, limits::LATENCY_MAX)?));
+        bounds.push(Span(bound.read_micros(phrase::DocLatency, limits::LATENCY_MAX)?));
     }
     match bounds[..] {
         [latency] => Ok((latency, latency)),
         [min, max] if min <= max => Ok((min, max)),
-        [_, _] => Err(node.error(Phrase::DocLatencyOrder)),
-        _ => Err(node.mismatch_error(Phrase::DocLatencies)),
+        [_, _] => Err(node.error(phrase::DocLatencyOrder)),
+        _ => Err(node.mismatch_error(phrase::DocLatencies)),
     }
 }
 
@@ -415,7 +414,7 @@ pub(super) fn read_options(node: &Node<'_>, mons: &MonResolver<'_>, options: &mu
             continue;
         };
         let Some(option) = OPTIONS.iter().find(|option| option.name == field.name) else {
-            return Err(value.unknown_word_error(Phrase::DocOptionHere, &field.name, &names).at(field.at));
+            return Err(value.unknown_word_error(phrase::DocOptionHere, &field.name, &names).at(field.at));
         };
         let raw_value = match option.unit {
             Unit::Names => mons.resolve_mask(&value)?,
@@ -424,16 +423,16 @@ pub(super) fn read_options(node: &Node<'_>, mons: &MonResolver<'_>, options: &mu
         option.set(options, raw_value);
     }
     // All names are known by now, so this only rejects an option that is set twice.
-    node.check_fields(Phrase::DocOption, &names)
+    node.check_fields(phrase::DocOption, &names)
 }
 
 fn read_option_value(node: &Node<'_>, option: &OptionInfo) -> Result<u64, DocError> {
     let expected = match option.unit {
-        Unit::Seconds => Phrase::DocSeconds,
-        Unit::Factor => Phrase::DocFactor,
-        Unit::Count => Phrase::DocCount,
-        Unit::Margin => Phrase::DocMargin,
-        Unit::Strategy => Phrase::DocStrategyNumber,
+        Unit::Seconds => phrase::DocSeconds,
+        Unit::Factor => phrase::DocFactor,
+        Unit::Count => phrase::DocCount,
+        Unit::Margin => phrase::DocMargin,
+        Unit::Strategy => phrase::DocStrategyNumber,
         Unit::Flag | Unit::Names => return Ok(u64::from(node.bool()?)),
     };
 
@@ -445,7 +444,7 @@ fn read_option_value(node: &Node<'_>, option: &OptionInfo) -> Result<u64, DocErr
     };
     match value {
         Some(value) if (min..=max).contains(&value) => Ok(value),
-        _ => Err(node.mismatch_error(Phrase::DocOptionValue.with("name", option.name).with("expected", expected))),
+        _ => Err(node.mismatch_error(phrase::DocOptionValue.with("name", option.name).with("expected", expected))),
     }
 }
 
@@ -455,11 +454,11 @@ fn read_script(doc: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Scripted>, 
     let max_time_us = if is_saved_run { crate::scenario::MAX_SAVED_TIME_US } else { limits::TIME_MAX };
     read_list(doc, "script", |node| {
         let actor = match node.get("by") {
-            Some(by) => By::ALL[by.choice_index(Phrase::DocActor, &By::NAMES)?],
+            Some(by) => By::ALL[by.choice_index(phrase::DocActor, &By::NAMES)?],
             None => By::Author,
         };
         Ok(Scripted {
-            at: Time(node.require_field("at_ms")?.read_micros(Phrase::DocTime, max_time_us)?),
+            at: Time(node.require_field("at_ms")?.read_micros(phrase::DocTime, max_time_us)?),
             action: actions::read(node, mons, &["at_ms", "by"])?,
             by: actor,
         })
@@ -469,7 +468,7 @@ fn read_script(doc: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Scripted>, 
 fn read_every(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Every, DocError> {
     let period_node = node.require_field("every_ms")?;
     let every = Every {
-        period: Span(period_node.read_micros(Phrase::DocPeriod, limits::TIME_MAX)?),
+        period: Span(period_node.read_micros(phrase::DocPeriod, limits::TIME_MAX)?),
         from: read_time(node, "from_ms")?,
         to: read_time(node, "to_ms")?,
         action: actions::read(node, mons, &["every_ms", "from_ms", "to_ms", "then"])?,
@@ -477,20 +476,20 @@ fn read_every(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Every, DocError
     };
 
     if every.period.as_micros() < limits::PERIOD_MIN {
-        return Err(period_node.mismatch_error(Phrase::DocPeriodLeast));
+        return Err(period_node.mismatch_error(phrase::DocPeriodLeast));
     }
     check_time_order(node, every.from, every.to)?;
     Ok(every)
 }
 
 fn read_follow_up(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Then, DocError> {
-    let after = Span(node.require_field("after_ms")?.read_micros(Phrase::DocWait, limits::TIME_MAX)?);
+    let after = Span(node.require_field("after_ms")?.read_micros(phrase::DocWait, limits::TIME_MAX)?);
     let action = actions::read(node, mons, &["after_ms"])?;
     Ok(Then { after, action })
 }
 
 fn read_loop(node: &Node<'_>) -> Result<Loop, DocError> {
-    node.check_fields(Phrase::DocLoopField, &["from_ms", "to_ms"])?;
+    node.check_fields(phrase::DocLoopField, &["from_ms", "to_ms"])?;
     let from = read_time(node, "from_ms")?;
     let to = read_time(node, "to_ms")?;
     check_time_order(node, from, to)?;
@@ -499,7 +498,7 @@ fn read_loop(node: &Node<'_>) -> Result<Loop, DocError> {
 
 fn read_origin(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Origin, DocError> {
     node.check_fields_of("imported", &["command", "modern", "quorum", "leader", "outside"])?;
-    let command_index = node.require_field("command")?.choice_index(Phrase::DocCommand, IMPORT_COMMANDS)?;
+    let command_index = node.require_field("command")?.choice_index(phrase::DocCommand, IMPORT_COMMANDS)?;
     let command = IMPORT_COMMANDS[command_index];
     // Validate the obsolete `modern` field of older documents, but ignore its value, because `edition` replaces it.
     if let Some(modern) = node.get("modern") {
@@ -521,21 +520,21 @@ fn read_origin(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Origin, DocErr
 }
 
 pub(crate) fn read_time(node: &Node<'_>, name: &str) -> Result<Time, DocError> {
-    Ok(Time(node.require_field(name)?.read_micros(Phrase::DocTime, limits::TIME_MAX)?))
+    Ok(Time(node.require_field(name)?.read_micros(phrase::DocTime, limits::TIME_MAX)?))
 }
 
 pub(crate) fn check_time_order(node: &Node<'_>, from: Time, to: Time) -> Result<(), DocError> {
     if from <= to {
         Ok(())
     } else {
-        Err(node.error(Phrase::DocTimeOrder.with("from", from.to_string()).with("to", to.to_string())))
+        Err(node.error(phrase::DocTimeOrder.with("from", from.to_string()).with("to", to.to_string())))
     }
 }
 
 fn read_text(node: &Node<'_>, label: Phrase, max_chars: usize) -> Result<String, DocError> {
     let text = node.text()?;
     if text.chars().count() > max_chars {
-        return Err(node.error(Phrase::DocLongText.with("what", label).with("most", max_chars as u64)));
+        return Err(node.error(phrase::DocLongText.with("what", label).with("most", max_chars as u64)));
     }
     Ok(text.to_owned())
 }
@@ -548,12 +547,12 @@ pub(crate) fn read_expectation(node: &Node<'_>, mons: &MonResolver<'_>) -> Resul
     let when = match (node.get("at_ms"), node.get("by_ms")) {
         (Some(_), None) => When::At(read_time(node, "at_ms")?),
         (None, Some(_)) => When::By(read_time(node, "by_ms")?),
-        _ => return Err(node.error(Phrase::DocWhenMissing)),
+        _ => return Err(node.error(phrase::DocWhenMissing)),
     };
     let is_negated = node.read_flag("never")?;
     let conditions = grammar::read(node, mons)?;
     if conditions.is_empty() {
-        return Err(node.error(Phrase::DocNoCondition));
+        return Err(node.error(phrase::DocNoCondition));
     }
     Ok(Expect { when, never: is_negated, conditions })
 }

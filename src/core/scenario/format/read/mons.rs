@@ -7,7 +7,7 @@ use crate::scenario::format::keywords::{MON_FIELDS, MON_INTRODUCING_ACTIONS, NO_
 use crate::scenario::syntax::{DocError, Node, Number, Value, shorten};
 use crate::scenario::{RankOrder, addr_key, limits, rank_order};
 use crate::sim::{MonSpec, Starts};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 /// Resolves monitor names and initial ranks to ids.
 pub struct MonResolver<'a> {
@@ -34,7 +34,7 @@ impl<'a> MonResolver<'a> {
             return self.resolve_rank(node, number);
         }
         let Some(name) = node.as_text() else {
-            return Err(node.mismatch_error(Phrase::DocMon));
+            return Err(node.mismatch_error(phrase::DocMon));
         };
         self.resolve_name(node, strip_mon_prefix(name))
     }
@@ -46,11 +46,11 @@ impl<'a> MonResolver<'a> {
             return Ok(*id);
         }
         let max_rank = self.mons_by_rank.len().saturating_sub(1);
-        Err(node.error(Phrase::DocNoRank.with("found", node.value.describe()).with("highest", max_rank as u64)))
+        Err(node.error(phrase::DocNoRank.with("found", node.value.describe()).with("highest", max_rank as u64)))
     }
 
     fn resolve_name(&self, node: &Node<'_>, name: &str) -> Result<MonId, DocError> {
-        self.find_by_name(name).ok_or_else(|| node.unknown_word_error(Phrase::DocMonHere, name, &self.names()))
+        self.find_by_name(name).ok_or_else(|| node.unknown_word_error(phrase::DocMonHere, name, &self.names()))
     }
 
     fn find_by_name(&self, name: &str) -> Option<MonId> {
@@ -86,7 +86,7 @@ impl<'a> MonResolver<'a> {
 
         let locations = self.specs.iter().filter_map(|mon| mon.location.as_deref());
         let candidates: Vec<&str> = locations.chain(self.names()).collect();
-        Err(node.unknown_word_error(Phrase::DocMonOrLocation, word, &candidates))
+        Err(node.unknown_word_error(phrase::DocMonOrLocation, word, &candidates))
     }
 
     /// Resolves a list of monitors, or names separated by commas or spaces, to a bit mask indexed by `MonId`.
@@ -107,7 +107,7 @@ impl<'a> MonResolver<'a> {
     pub(crate) fn resolve_list(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
         let ids: Vec<MonId> = node.items_or_self().map(|mon| self.resolve(&mon)).collect::<Result<_, _>>()?;
         if ids.is_empty() {
-            return Err(node.mismatch_error(Phrase::DocSomeMon));
+            return Err(node.mismatch_error(phrase::DocSomeMon));
         }
         Ok(ids)
     }
@@ -115,16 +115,16 @@ impl<'a> MonResolver<'a> {
 
 /// Validates a monitor's name, given without the `mon.` prefix.
 pub fn check_name(name: &str) -> Result<(), LocalizedText> {
-    check_identifier(name, Phrase::DocMonName)
+    check_identifier(name, phrase::DocMonName)
 }
 
 fn check_identifier(name: &str, label: Phrase) -> Result<(), LocalizedText> {
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.' | '+');
     let truncated_name = shorten(name);
     if name.is_empty() || !name.chars().all(is_allowed) {
-        Err(Phrase::DocBadName.with("name", truncated_name).with("what", label))
+        Err(phrase::DocBadName.with("name", truncated_name).with("what", label))
     } else if name.len() > limits::NAME_MAX {
-        Err(Phrase::DocLongName.with("name", truncated_name).with("most", limits::NAME_MAX as u64))
+        Err(phrase::DocLongName.with("name", truncated_name).with("most", limits::NAME_MAX as u64))
     } else {
         Ok(())
     }
@@ -133,19 +133,19 @@ fn check_identifier(name: &str, label: Phrase) -> Result<(), LocalizedText> {
 /// Validates a location. Rejects a number or a `mon.` prefix, which would parse as a reference to a monitor.
 pub fn check_location(location: &str) -> Result<(), LocalizedText> {
     if Number::parse(location).is_some() || strip_mon_prefix(location) != location {
-        return Err(Phrase::DocMonAsLocation.with("name", shorten(location)));
+        return Err(phrase::DocMonAsLocation.with("name", shorten(location)));
     }
-    check_identifier(location, Phrase::DocLocation)
+    check_identifier(location, phrase::DocLocation)
 }
 
 pub(crate) fn read_release(node: &Node<'_>) -> Result<Release, DocError> {
     if let Some(word) = node.as_text() {
         let release = Release::find(&word.to_ascii_lowercase());
-        return release.ok_or_else(|| node.unknown_word_error(Phrase::DocRelease, word, RELEASES));
+        return release.ok_or_else(|| node.unknown_word_error(phrase::DocRelease, word, RELEASES));
     }
     let number = node.as_number().and_then(Number::as_whole);
     let release = number.and_then(|number| Release::find(&number.to_string()));
-    release.ok_or_else(|| node.mismatch_error(Phrase::DocReleaseSuch))
+    release.ok_or_else(|| node.mismatch_error(phrase::DocReleaseSuch))
 }
 
 /// Fails if any monitor has a `release` field, which only the modern edition supports.
@@ -153,7 +153,7 @@ pub(crate) fn reject_release_fields(doc: &Node<'_>) -> Result<(), DocError> {
     for list in ["monitors", "mon"].into_iter().filter_map(|list| doc.get(list)) {
         for item in list.items_or_self() {
             if let Some(release) = item.get("release") {
-                return Err(release.error(Phrase::DocNeedsModern));
+                return Err(release.error(phrase::DocNeedsModern));
             }
         }
     }
@@ -176,23 +176,23 @@ pub(crate) fn read_monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonS
 /// Reads the members of the initial monmap, which are given as a count or as a list.
 fn read_members(node: &Node<'_>) -> Result<Vec<MonSpec>, DocError> {
     if !node.is_list() {
-        let count = node.read_integer(Phrase::DocMonsOrList, 1, limits::MONS_MAX)?;
+        let count = node.read_integer(phrase::DocMonsOrList, 1, limits::MONS_MAX)?;
         return Ok((0..count as usize).map(MonSpec::nth).collect());
     }
 
     let mut specs: Vec<MonSpec> = Vec::new();
     for (index, item) in node.items()?.enumerate() {
         if index as u64 >= limits::MONS_MAX {
-            return Err(item.error(Phrase::DocManyMons.with("most", limits::MONS_MAX)));
+            return Err(item.error(phrase::DocManyMons.with("most", limits::MONS_MAX)));
         }
         let monitor = read_monitor(&item, index)?;
         if specs.iter().any(|other| other.name == monitor.name) {
-            return Err(item.error(Phrase::DocTwoNamed.with("name", monitor.name)));
+            return Err(item.error(phrase::DocTwoNamed.with("name", monitor.name)));
         }
         specs.push(monitor);
     }
     if specs.is_empty() {
-        return Err(node.error(Phrase::DocNoMons));
+        return Err(node.error(phrase::DocNoMons));
     }
     Ok(specs)
 }
@@ -216,7 +216,7 @@ fn check_addresses(node: &Node<'_>, specs: &[MonSpec]) -> Result<(), DocError> {
 
     for [(address, name), (next_address, next_name)] in addresses.array_windows() {
         if address == next_address {
-            return Err(node.error(Phrase::DocSameAddress.with("one", *name).with("other", *next_name)));
+            return Err(node.error(phrase::DocSameAddress.with("one", *name).with("other", *next_name)));
         }
     }
     Ok(())
@@ -252,7 +252,7 @@ fn add_unknown_monitors(mons: Option<Node<'_>>, specs: &mut Vec<MonSpec>) -> Res
             continue;
         }
         if specs.len() as u64 >= limits::MONS_MAX {
-            return Err(mon.error(Phrase::DocManyWith.with("name", name).with("most", limits::MONS_MAX)));
+            return Err(mon.error(phrase::DocManyWith.with("name", name).with("most", limits::MONS_MAX)));
         }
         specs.push(MonSpec { name, is_member: false, ..MonSpec::nth(specs.len()) });
     }
@@ -266,10 +266,10 @@ fn read_monitor(node: &Node<'_>, index: usize) -> Result<MonSpec, DocError> {
         return Ok(monitor);
     }
     if node.as_number().is_some() {
-        return Err(node.error(Phrase::DocNumberAsName));
+        return Err(node.error(phrase::DocNumberAsName));
     }
 
-    node.check_fields(Phrase::DocMonField, &allowed_fields("name"))?;
+    node.check_fields(phrase::DocMonField, &allowed_fields("name"))?;
     monitor.name = read_name(&node.require_field("name")?)?;
     read_monitor_fields(node, &mut monitor)?;
     Ok(monitor)
@@ -290,28 +290,28 @@ fn read_monitor_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), Doc
         monitor.addr = read_address(&addr)?;
     }
     if let Some(epoch) = node.get("epoch") {
-        monitor.epoch = Some(epoch.read_integer(Phrase::DocStoredEpoch, 0, limits::EPOCH_MAX)? as u32);
+        monitor.epoch = Some(epoch.read_integer(phrase::DocStoredEpoch, 0, limits::EPOCH_MAX)? as u32);
     }
     if let Some(epoch) = node.get("monmap_epoch") {
-        monitor.monmap_epoch = Some(epoch.read_integer(Phrase::DocMonmapEpoch, 0, limits::EPOCH_MAX)? as u32);
+        monitor.monmap_epoch = Some(epoch.read_integer(phrase::DocMonmapEpoch, 0, limits::EPOCH_MAX)? as u32);
     }
     if let Some(fsid) = node.get("fsid") {
-        monitor.fsid = Some(read_text(&fsid, Phrase::DocFsid, limits::NAME_MAX)?);
+        monitor.fsid = Some(read_text(&fsid, phrase::DocFsid, limits::NAME_MAX)?);
     }
     if let Some(addr) = node.get("public_addr") {
-        monitor.public_addr = Some(read_text(&addr, Phrase::DocAddress, limits::NAME_MAX)?);
+        monitor.public_addr = Some(read_text(&addr, phrase::DocAddress, limits::NAME_MAX)?);
     }
     if let Some(capable_node) = node.get("capable") {
         monitor.capable = capable_node.bool()?;
     }
     if let Some(starts) = node.get("starts") {
-        monitor.starts = Starts::ALL[starts.choice_index(Phrase::DocStarts, &Starts::NAMES)?];
+        monitor.starts = Starts::ALL[starts.choice_index(phrase::DocStarts, &Starts::NAMES)?];
     }
     if let Some(joined_node) = node.get("joined") {
         monitor.joined = Some(joined_node.bool()?);
     }
     if let Some(last_committed) = node.get("last_committed") {
-        monitor.last_committed = Some(last_committed.read_integer(Phrase::DocPaxosVersion, 0, limits::VERSION_MAX)?);
+        monitor.last_committed = Some(last_committed.read_integer(phrase::DocPaxosVersion, 0, limits::VERSION_MAX)?);
     }
     if let Some(names) = node.get("features") {
         monitor.features = read_features(&names)?.or(monitor.features);
@@ -323,13 +323,13 @@ fn read_monitor_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), Doc
         monitor.location = Some(read_location(&location)?);
     }
     if let Some(priority) = node.get("priority") {
-        monitor.priority = priority.read_integer(Phrase::DocPriority, 0, u16::MAX.into())? as u16;
+        monitor.priority = priority.read_integer(phrase::DocPriority, 0, u16::MAX.into())? as u16;
     }
     if let Some(weight) = node.get("weight") {
-        monitor.weight = weight.read_integer(Phrase::DocWeight, 0, u16::MAX.into())? as u16;
+        monitor.weight = weight.read_integer(phrase::DocWeight, 0, u16::MAX.into())? as u16;
     }
     if let Some(state) = node.get("state") {
-        monitor.state = Some(State::ALL[state.choice_index(Phrase::DocState, &State::NAMES)?]);
+        monitor.state = Some(State::ALL[state.choice_index(phrase::DocState, &State::NAMES)?]);
     }
     if let Some(release) = node.get("release") {
         monitor.release = Some(read_release(&release)?);
@@ -342,14 +342,14 @@ fn read_address(node: &Node<'_>) -> Result<String, DocError> {
     // `addr_key` gives an invalid address the highest IP. It ignores a nonce such as `/0`, which is not allowed here.
     let (_, ip, ..) = addr_key(text);
     if ip == u128::MAX || text.contains('/') {
-        return Err(node.mismatch_error(Phrase::DocAddress));
+        return Err(node.mismatch_error(phrase::DocAddress));
     }
     Ok(text.to_owned())
 }
 
 fn read_location(node: &Node<'_>) -> Result<String, DocError> {
     let Some(text) = node.as_text() else {
-        return Err(node.mismatch_error(Phrase::DocNumberAsLocation));
+        return Err(node.mismatch_error(phrase::DocNumberAsLocation));
     };
     check_location(text).map_err(|message| node.error(message))?;
     Ok(text.to_owned())
@@ -364,7 +364,7 @@ fn read_features(node: &Node<'_>) -> Result<Option<Features>, DocError> {
     let known_names: Vec<&str> = FEATURES.iter().map(|feature| feature.name).chain([NO_FEATURES]).collect();
     let mut features = Features::NONE;
     for name in node.items_or_self() {
-        let index = name.choice_index(Phrase::DocFeature, &known_names)?;
+        let index = name.choice_index(phrase::DocFeature, &known_names)?;
         // The index of `NO_FEATURES` is past the end of `FEATURES`.
         if let Some(feature) = FEATURES.get(index) {
             features = features.or(feature.bit);
@@ -411,7 +411,7 @@ fn apply_overrides(overrides: &Node<'_>, specs: &mut [MonSpec], order: RankOrder
     // The ranks are not known yet, so a number means a position in the list of monitors.
     let mons_in_list_order: Vec<MonId> = (0..specs.len()).map(|index| MonId(index as u8)).collect();
     for entry in overrides.items()? {
-        entry.check_fields(Phrase::DocMonField, &allowed_fields("mon"))?;
+        entry.check_fields(phrase::DocMonField, &allowed_fields("mon"))?;
         if entry.get("addr").is_some() {
             apply_override(&entry, specs, &mons_in_list_order)?;
         }
@@ -431,7 +431,7 @@ fn apply_overrides(overrides: &Node<'_>, specs: &mut [MonSpec], order: RankOrder
             let id = MonResolver::new(specs, &mons_in_list_order).resolve(&mon_node)?;
             if mons_by_rank[id.index()] != id {
                 let name = specs[id.index()].name.as_str();
-                return Err(mon_node.error(Phrase::DocOtherRank.with("name", name)));
+                return Err(mon_node.error(phrase::DocOtherRank.with("name", name)));
             }
         }
     }

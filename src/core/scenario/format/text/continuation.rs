@@ -4,7 +4,7 @@ use super::{fields_of, format_statement, items_of, object, push_field, quote};
 use crate::scenario::format::grammar::{Form, find_field};
 use crate::scenario::mistakes::looks_like_claim;
 use crate::scenario::syntax::{Data, DocError, Field, Position, Value, closest_match};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 /// Identifies which preceding text a translation line, such as `in zh "…"`, applies to.
 #[derive(Clone, Copy)]
@@ -29,7 +29,7 @@ pub(super) fn attach_to_statement(
         "in" => {
             let (parent_fields, name) = last_target
                 .and_then(|last_target| find_translation_target(document, last_target))
-                .ok_or_else(|| DocError::new(position, Phrase::DocNothingToTranslate))?;
+                .ok_or_else(|| DocError::new(position, phrase::DocNothingToTranslate))?;
             add_translation(parent_fields, name, position, &fields);
             Ok(last_target)
         }
@@ -48,7 +48,7 @@ fn attach_to_question(
     fields: Vec<Field>,
 ) -> Result<(), DocError> {
     let Some(question) = last_item_fields_mut(document, "ask") else {
-        return Err(DocError::new(position, Phrase::DocNoQuestionAbove.with("word", keyword)));
+        return Err(DocError::new(position, phrase::DocNoQuestionAbove.with("word", keyword)));
     };
     match keyword {
         "require" => push_item(question, keyword, object(position, fields)),
@@ -66,7 +66,7 @@ fn attach_to_answer(
 ) -> Result<Option<TranslationTarget>, DocError> {
     let reference = fields.remove(0).value;
     let Some(answers) = last_answers_mut(document) else {
-        return Err(DocError::new(position, Phrase::DocNoQuestionAbove.with("word", keyword)));
+        return Err(DocError::new(position, phrase::DocNoQuestionAbove.with("word", keyword)));
     };
     let Some(answer_index) = find_answer(answers, &reference.data) else {
         return Err(unknown_answer_error(&reference, answers));
@@ -94,11 +94,11 @@ fn unknown_answer_error(reference: &Value, answers: &[Value]) -> DocError {
     };
     let message = match intended {
         // This line is right, and the task's goal is misspelled.
-        Some(text) if looks_like_claim(&word) && !looks_like_claim(text) => Phrase::DocOtherGoal.into(),
-        Some(text) => Phrase::DocNoSuchAnswerNear.with("near_answer", format_answer(&Value::from(text))),
+        Some(text) if looks_like_claim(&word) && !looks_like_claim(text) => phrase::DocOtherGoal.into(),
+        Some(text) => phrase::DocNoSuchAnswerNear.with("near_answer", format_answer(&Value::from(text))),
         None => {
             let answer_list: Vec<String> = values.into_iter().map(format_answer).collect();
-            Phrase::DocNoSuchAnswer.with("answers", answer_list.join(" "))
+            phrase::DocNoSuchAnswer.with("answers", answer_list.join(" "))
         }
     };
     DocError::new(reference.at, message)

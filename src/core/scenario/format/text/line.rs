@@ -7,7 +7,7 @@ use super::token::{Token, TokenKind, is_separator};
 use crate::scenario::format::keywords::{NEWER_CONDITIONS, strip_mon_prefix};
 use crate::scenario::syntax::characters::{is_blank, to_plain};
 use crate::scenario::syntax::{Cursor, DocError, Position, Value, quoted};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 /// The token that the parser expects at a position in a line.
 #[derive(Clone, Copy)]
@@ -213,7 +213,7 @@ impl<'a> Line<'a> {
 
     pub(crate) fn require_end(&self) -> Result<(), DocError> {
         let is_end = self.cursor.peek().is_none_or(|c| to_plain(c) == '#');
-        if is_end { Ok(()) } else { Err(self.expected_error(Phrase::DocLineEnd)) }
+        if is_end { Ok(()) } else { Err(self.expected_error(phrase::DocLineEnd)) }
     }
 
     /// Returns an error saying that `label` was expected at the current position.
@@ -226,7 +226,7 @@ impl<'a> Line<'a> {
         }
         match self.peek() {
             Some(token) => token.expected_error(label),
-            None => DocError::expected(self.position(), Phrase::DocLineEnd, label),
+            None => DocError::expected(self.position(), phrase::DocLineEnd, label),
         }
     }
 

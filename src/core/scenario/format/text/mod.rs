@@ -27,7 +27,7 @@ use crate::mon::Time;
 use crate::scenario::Scenario;
 use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::{Cursor, Data, DocError, Field, Node, Position, Value};
-use crate::text::Phrase;
+use crate::text::phrase;
 use continuation::{TranslationTarget, attach_to_statement};
 use names::declared_names;
 use parts::{ANSWER, ANSWERS, FOLLOW_UPS, MON_FIELDS, MONITORS, TIME_RANGE, TITLE};
@@ -61,11 +61,11 @@ const fn line(
     Statement { keyword, target, syntax: Syntax { form, terms } }
 }
 
-pub(super) const WORD: Form = Form::Word(Phrase::DocAnyWord);
-pub(super) const VALUE: Form = Form::Scalar(Phrase::DocValue);
-pub(super) const TIME: Form = Form::Time(Phrase::DocTime);
-const LANGUAGE: Form = Form::Word(Phrase::DocLanguage);
-const TRANSLATION: Form = Form::Quoted(Phrase::DocQuotedTranslation);
+pub(super) const WORD: Form = Form::Word(phrase::DocAnyWord);
+pub(super) const VALUE: Form = Form::Scalar(phrase::DocValue);
+pub(super) const TIME: Form = Form::Time(phrase::DocTime);
+const LANGUAGE: Form = Form::Word(phrase::DocLanguage);
+const TRANSLATION: Form = Form::Quoted(phrase::DocQuotedTranslation);
 pub(super) const ACTION: Form = Form::Fields { names: &["do"], parse: actions::parse, format: actions::format };
 const CHANGE: Form = Form::Fields { names: &[], parse: changes::parse, format: changes::format };
 const EXPECT: Form =
@@ -86,10 +86,10 @@ const STATEMENTS: &[Statement] = &[
     line("tiebreaker", Target::Document, "{tiebreaker}", &[("tiebreaker", Form::Mon)]),
     line("marked_down", Target::Document, "{marked_down}", &[("marked_down", Form::Words)]),
     line("min_mon_release", Target::Document, "{min_mon_release}", &[("min_mon_release", WORD)]),
-    line("fsid", Target::Document, "{fsid}", &[("fsid", Form::Text(Phrase::DocAnyWord))]),
+    line("fsid", Target::Document, "{fsid}", &[("fsid", Form::Text(phrase::DocAnyWord))]),
     line("imported", Target::Object("imported"),
         "{command} [modern {modern}] [quorum {quorum}] [leader {leader}] [outside {outside}]", &[
-        ("command", Form::Quoted(Phrase::DocQuotedCommand)), ("modern", parts::MODERN_FLAG), ("quorum", VALUE),
+        ("command", Form::Quoted(phrase::DocQuotedCommand)), ("modern", parts::MODERN_FLAG), ("quorum", VALUE),
         ("leader", Form::MonOrNone), ("outside", Form::Mons(&[])),
     ]),
     line("engine", Target::Document, "{engine}", &[("engine", VALUE)]),
@@ -106,31 +106,31 @@ const STATEMENTS: &[Statement] = &[
     ]),
     line("compare", Target::List("compare"), "{change}", &[("change", CHANGE)]),
     line("at", Target::List("script"), "{at_ms} {action} [by {by}]", &[
-        ("at_ms", TIME), ("action", ACTION), ("by", Form::Word(Phrase::DocByWhom)),
+        ("at_ms", TIME), ("action", ACTION), ("by", Form::Word(phrase::DocByWhom)),
     ]),
     line("note", Target::List("notes"), "{at_ms} {text}", &[
-        ("at_ms", TIME), ("text", Form::Quoted(Phrase::DocQuotedNote)),
+        ("at_ms", TIME), ("text", Form::Quoted(phrase::DocQuotedNote)),
     ]),
     line("expect", Target::List("expect"), "{expect}", &[("expect", EXPECT)]),
     line("ask", Target::List("ask"), "{at_ms} [id {id}] [kind {kind}] {question} {answers}", &[
-        ("at_ms", TIME), ("id", Form::Word(Phrase::DocQuestionId)), ("kind", Form::Word(Phrase::DocQuestionKind)),
-        ("question", Form::Quoted(Phrase::DocQuotedQuestion)), ("answers", ANSWERS),
+        ("at_ms", TIME), ("id", Form::Word(phrase::DocQuestionId)), ("kind", Form::Word(phrase::DocQuestionKind)),
+        ("question", Form::Quoted(phrase::DocQuotedQuestion)), ("answers", ANSWERS),
     ]),
     line("because", Target::Above, "{text} {because}", &[
-        ("text", ANSWER), ("because", Form::Quoted(Phrase::DocQuotedReason)),
+        ("text", ANSWER), ("because", Form::Quoted(phrase::DocQuotedReason)),
     ]),
     line("on", Target::Above, "{text} at {at_ms} {action}", &[("text", ANSWER), ("at_ms", TIME), ("action", ACTION)]),
     line("replay", Target::Above, "{replay_ms}", &[("replay_ms", TIME)]),
     line("forbid", Target::Above, "{forbid}", &[("forbid", parts::FORBID)]),
     line("only", Target::Above, "{only}", &[("only", parts::ONLY)]),
-    line("limit", Target::Above, "{limit}", &[("limit", Form::Scalar(Phrase::DocActionLimit))]),
+    line("limit", Target::Above, "{limit}", &[("limit", Form::Scalar(phrase::DocActionLimit))]),
     line("require", Target::Above, "{action}", &[("action", ACTION)]),
     line("in", Target::Above, "{language} {translation}", &[("language", LANGUAGE), ("translation", TRANSLATION)]),
     line("label", Target::Above, "{text} in {language} {translation}", &[
         ("text", ANSWER), ("language", LANGUAGE), ("translation", TRANSLATION),
     ]),
     line("every", Target::List("every"), "{every_ms} from {from_ms} to {to_ms} {action} {then}", &[
-        ("every_ms", Form::Time(Phrase::DocPeriod)), ("from_ms", TIME), ("to_ms", TIME),
+        ("every_ms", Form::Time(phrase::DocPeriod)), ("from_ms", TIME), ("to_ms", TIME),
         ("action", ACTION), ("then", FOLLOW_UPS),
     ]),
     line("loop", Target::List("loop"), "{section}", &[("section", TIME_RANGE)]),
@@ -197,7 +197,7 @@ pub fn statement_time(text: &str) -> Option<Time> {
         _ => return None,
     }
 
-    let time = line.parse_time(Phrase::DocTime).ok()?;
+    let time = line.parse_time(phrase::DocTime).ok()?;
     let millis = Node::root(&time).as_number()?;
     millis.scaled(1_000).map(Time)
 }
@@ -206,7 +206,7 @@ pub fn statement_time(text: &str) -> Option<Time> {
 pub fn option_name(text: &str) -> Option<String> {
     let mut line = Line::detached(text);
     take_keyword(&mut line)?;
-    Some(line.next_label(Phrase::DocOptionSuch).ok()?.keyword())
+    Some(line.next_label(phrase::DocOptionSuch).ok()?.keyword())
 }
 
 /// Whether a line has the syntax of a statement. Its values may still be invalid.
@@ -309,7 +309,7 @@ impl Parser {
 }
 
 fn take_keyword(line: &mut Line<'_>) -> Option<&'static Statement> {
-    let token = line.next_label(Phrase::DocStatement).ok()?;
+    let token = line.next_label(phrase::DocStatement).ok()?;
     if token.kind != TokenKind::Unquoted {
         return None;
     }

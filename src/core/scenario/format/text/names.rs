@@ -5,7 +5,7 @@ use super::{Line, TokenKind, statement_keyword};
 use crate::scenario::format::keywords::{LIST_TERMINATORS, MON_INTRODUCING_ACTIONS};
 use crate::scenario::limits;
 use crate::scenario::syntax::characters::{plain_chars, split_lines};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 const MAX_NAMES: usize = limits::MONS_MAX as usize;
 
@@ -25,10 +25,10 @@ pub(super) fn declared_names(document: &str) -> Vec<String> {
 fn listed_names(text: &str) -> Vec<String> {
     let mut line = Line::detached(text);
     // Skip the keyword.
-    let _ = line.next_label(Phrase::DocStatement);
+    let _ = line.next_label(phrase::DocStatement);
     let mut tokens = Vec::new();
     while tokens.len() < MAX_NAMES {
-        let Ok(token) = line.next_word_before(",", Phrase::DocMon) else { break };
+        let Ok(token) = line.next_word_before(",", phrase::DocMon) else { break };
         tokens.push(token);
     }
     let Some((last, others)) = tokens.split_last() else { return Vec::new() };
@@ -47,11 +47,11 @@ fn listed_names(text: &str) -> Vec<String> {
 /// Returns the first monitor that a line such as `at 10s add f` names, with the `mon.` prefix.
 fn introduced_name(text: &str) -> Option<String> {
     let mut line = Line::detached(text);
-    let keyword = line.next_label(Phrase::DocStatement).ok()?.keyword();
+    let keyword = line.next_label(phrase::DocStatement).ok()?.keyword();
     if keyword != "at" {
         return None;
     }
-    line.parse_time(Phrase::DocTime).ok()?;
+    line.parse_time(phrase::DocTime).ok()?;
 
     let action_name = line.advance()?.keyword();
     if !MON_INTRODUCING_ACTIONS.contains(&action_name.as_str()) {

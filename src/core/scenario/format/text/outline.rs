@@ -16,7 +16,7 @@ use crate::scenario::format::keywords::{MON_FIELDS, spell_mon_name};
 use crate::scenario::lesson::QuestionKind;
 use crate::scenario::{Concept, Overlay, RankOrder, Scenario};
 use crate::sim::{Session, Starts};
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 /// Statements that monscope itself writes into documents. Completion does not offer them.
 const GENERATED_STATEMENTS: [&str; 4] = ["imported", "engine", "as_now", "monscope"];
@@ -59,8 +59,8 @@ fn token_role(token: &Token<'_>, expected: Option<ExpectedToken>) -> TokenRole {
     }
     match expected {
         Some(ExpectedToken::Literal(word)) if word == token.keyword() => TokenRole::Keyword,
-        Some(ExpectedToken::Word(Phrase::DocStatement)) => TokenRole::Keyword,
-        Some(ExpectedToken::Word(Phrase::DocMonSuch)) => TokenRole::Monitor,
+        Some(ExpectedToken::Word(phrase::DocStatement)) => TokenRole::Keyword,
+        Some(ExpectedToken::Word(phrase::DocMonSuch)) => TokenRole::Monitor,
         Some(ExpectedToken::Word(category)) if !name_candidates(category).is_empty() => TokenRole::Name,
         _ => TokenRole::Value,
     }
@@ -95,10 +95,10 @@ pub fn completions(line_prefix: &str, scenario: &Scenario) -> Vec<String> {
 fn candidates(expected: ExpectedToken, previous_word: &str, scenario: &Scenario) -> Vec<String> {
     match expected {
         ExpectedToken::Literal(word) => vec![word.to_owned()],
-        ExpectedToken::Word(Phrase::DocMonSuch) => {
+        ExpectedToken::Word(phrase::DocMonSuch) => {
             scenario.monitors.iter().map(|mon| spell_mon_name(&mon.name)).collect()
         }
-        ExpectedToken::Word(Phrase::DocActionSuch) => actions::names().into_iter().map(actions::text_name).collect(),
+        ExpectedToken::Word(phrase::DocActionSuch) => actions::names().into_iter().map(actions::text_name).collect(),
         ExpectedToken::Word(category) => {
             let mut words = name_candidates(category);
             words.extend(value_candidates(category, previous_word));
@@ -129,29 +129,29 @@ impl Recording<'_> {
 
 fn name_candidates(expected: Phrase) -> Vec<&'static str> {
     match expected {
-        Phrase::DocStatement => {
+        phrase::DocStatement => {
             statement_keywords().into_iter().filter(|word| !GENERATED_STATEMENTS.contains(word)).collect()
         }
-        Phrase::DocAction | Phrase::DocActionSuch => actions::names(),
-        Phrase::DocExitOrEnter => actions::names().iter().filter_map(|name| name.strip_prefix("quorum_")).collect(),
-        Phrase::DocConditionSuch => CONDITIONS.to_vec(),
-        Phrase::DocOptionSuch => OPTIONS.iter().map(|option| option.name).collect(),
-        Phrase::DocMonFieldSuch => MON_FIELDS.to_vec(),
-        Phrase::DocRule => ElectionRule::NAMES.to_vec(),
-        Phrase::DocChangeSuch => changes::names(),
+        phrase::DocAction | phrase::DocActionSuch => actions::names(),
+        phrase::DocExitOrEnter => actions::names().iter().filter_map(|name| name.strip_prefix("quorum_")).collect(),
+        phrase::DocConditionSuch => CONDITIONS.to_vec(),
+        phrase::DocOptionSuch => OPTIONS.iter().map(|option| option.name).collect(),
+        phrase::DocMonFieldSuch => MON_FIELDS.to_vec(),
+        phrase::DocRule => ElectionRule::NAMES.to_vec(),
+        phrase::DocChangeSuch => changes::names(),
         _ => Vec::new(),
     }
 }
 
 fn value_candidates(expected: Phrase, previous_word: &str) -> &'static [&'static str] {
     match (expected, previous_word) {
-        (Phrase::DocStateSuch, _) => &State::NAMES,
-        (Phrase::DocKindSuch, _) => &MessageKind::NAMES,
-        (Phrase::DocLeaseStateSuch, _) => &LeaseState::NAMES,
-        (Phrase::DocConcept, _) => &Concept::NAMES,
-        (Phrase::DocOverlay, _) => &Overlay::NAMES,
-        (Phrase::DocQuestionKind, _) => &QuestionKind::NAMES,
-        (Phrase::DocStrategy, _) | (_, "strategy") => &Strategy::NAMES,
+        (phrase::DocStateSuch, _) => &State::NAMES,
+        (phrase::DocKindSuch, _) => &MessageKind::NAMES,
+        (phrase::DocLeaseStateSuch, _) => &LeaseState::NAMES,
+        (phrase::DocConcept, _) => &Concept::NAMES,
+        (phrase::DocOverlay, _) => &Overlay::NAMES,
+        (phrase::DocQuestionKind, _) => &QuestionKind::NAMES,
+        (phrase::DocStrategy, _) | (_, "strategy") => &Strategy::NAMES,
         (_, "edition") => &Edition::NAMES,
         (_, "ranks") => &RankOrder::NAMES,
         (_, "session") => &Session::NAMES,

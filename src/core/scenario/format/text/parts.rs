@@ -9,13 +9,13 @@ use crate::scenario::format::grammar::{Form, Syntax, actions, find_field};
 use crate::scenario::format::keywords;
 use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration, intended_word, parse_time, shorten};
 use crate::sim::default_name;
-use crate::text::Phrase;
+use crate::text::{Phrase, phrase};
 
 /// A title, printed without quotes if possible.
 pub(crate) const TITLE: Form = Form::Fields {
     names: &["title"],
     parse: |line| {
-        let title = line.next_word(Phrase::DocTitle)?.text_value();
+        let title = line.next_word(phrase::DocTitle)?.text_value();
         Ok(vec![Field::new("title", title)])
     },
     format: |fields| {
@@ -39,18 +39,18 @@ pub(crate) const MODERN_FLAG: Form = Form::Fields {
 pub(crate) const MONITORS: Form = Form::Fields { names: &["monitors"], parse: parse_monitors, format: format_monitors };
 
 fn parse_monitors(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
-    let first = line.parse_mon_expecting(Phrase::DocMonsOrNames)?;
+    let first = line.parse_mon_expecting(phrase::DocMonsOrNames)?;
     let position = first.at;
     // Reject `monitors 3 nodes` here. In `monitors 1 2 3`, the numbers may be meant as names, for which the reader has
     // a more helpful error.
     let is_count = matches!(first.data, Data::Number(_));
     if is_count && line.peek().is_some_and(|token| !token.text.starts_with(char::is_numeric)) {
-        return Err(line.expected_error(Phrase::DocLineEnd));
+        return Err(line.expected_error(phrase::DocLineEnd));
     }
 
     let mut names = vec![first];
     while !line.at_end() {
-        names.push(line.parse_mon_expecting(Phrase::DocMonsOrNames)?);
+        names.push(line.parse_mon_expecting(phrase::DocMonsOrNames)?);
     }
 
     let value = match &names[..] {
@@ -84,15 +84,15 @@ pub(crate) const MON_FIELDS: Form =
 fn parse_mon_fields(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let mut fields = Vec::new();
     while fields.is_empty() || !line.at_end() {
-        let name_token = line.next_word(Phrase::DocMonFieldSuch)?;
+        let name_token = line.next_word(phrase::DocMonFieldSuch)?;
         let name = name_token.keyword();
         let value = match name.as_str() {
             "monmap" => Form::Mons(keywords::MON_FIELDS).parse(line)?,
             "seed_map" | "features" | "required_features" => {
                 Form::Mons(&keywords::MON_FIELDS[..keywords::RESERVED_MON_FIELD_COUNT]).parse(line)?
             }
-            "location" | "fsid" => line.next_word(Phrase::DocItsValue)?.to_number_or_text(),
-            _ => line.parse_scalar(Phrase::DocItsValue)?,
+            "location" | "fsid" => line.next_word(phrase::DocItsValue)?.to_number_or_text(),
+            _ => line.parse_scalar(phrase::DocItsValue)?,
         };
         push_field(&mut fields, &name, name_token.position, value);
     }
@@ -103,7 +103,7 @@ fn format_mon_fields(fields: &[Field]) -> Option<String> {
     let pairs = fields.iter().filter(|field| field.name != "mon").map(|field| {
         let form = match field.name.as_str() {
             "seed_map" | "monmap" => Form::Mons(&[]),
-            "fsid" | "public_addr" => Form::Text(Phrase::DocAnyWord),
+            "fsid" | "public_addr" => Form::Text(phrase::DocAnyWord),
             _ => super::WORD,
         };
         [&field.name, " ", &form.format(&field.value)].concat()
@@ -115,7 +115,7 @@ fn format_mon_fields(fields: &[Field]) -> Option<String> {
 pub(crate) const OPTION: Form = Form::Fields { names: &[], parse: parse_option, format: format_option };
 
 fn parse_option(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
-    let name_token = line.next_label(Phrase::DocOptionSuch)?;
+    let name_token = line.next_label(phrase::DocOptionSuch)?;
     let name = name_token.keyword();
     let takes_names = OPTIONS.iter().any(|option| option.name == name && option.unit == Unit::Names);
     let value = if takes_names { parse_option_names(line)? } else { parse_option_scalar(line)? };
@@ -139,7 +139,7 @@ fn parse_option_scalar(line: &mut Line<'_>) -> Result<Value, DocError> {
     match line.take_time_at(line.cursor.clone()) {
         // The reader decides whether this option takes a time.
         Some(time) => Ok(Value::new(position, Data::Text(time.source_text().to_owned()))),
-        None => line.parse_scalar(Phrase::DocOptionValueSuch),
+        None => line.parse_scalar(phrase::DocOptionValueSuch),
     }
 }
 
@@ -155,7 +155,7 @@ fn format_option(fields: &[Field]) -> Option<String> {
 
 /// An election rule and its state, such as `majority off`.
 pub(crate) const RULE: Syntax =
-    Syntax { form: "{rule} {state}", terms: &[("rule", Form::Word(Phrase::DocRule)), ("state", RULE_STATE)] };
+    Syntax { form: "{rule} {state}", terms: &[("rule", Form::Word(phrase::DocRule)), ("state", RULE_STATE)] };
 
 const RULE_STATE: Form = Form::Fields {
     names: &["state"],
@@ -166,7 +166,7 @@ const RULE_STATE: Form = Form::Fields {
         } else if line.eat("on") {
             "on"
         } else {
-            return Err(line.expected_error(Phrase::DocOnOrOff));
+            return Err(line.expected_error(phrase::DocOnOrOff));
         };
         Ok(vec![Field::new("state", Value::new(position, Data::Text(state.to_owned())))])
     },
@@ -184,7 +184,7 @@ fn parse_follow_ups(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
         let start = line.position();
         let mut action_fields = actions::parse(line)?;
         line.require("after")?;
-        action_fields.push(Field::new("after_ms", line.parse_time(Phrase::DocWait)?));
+        action_fields.push(Field::new("after_ms", line.parse_time(phrase::DocWait)?));
         follow_ups.push(object(start, action_fields));
     }
 
@@ -294,20 +294,20 @@ fn would_parse_as_unit(previous: &str, answer: &str) -> bool {
 /// The actions that a task forbids, such as `kill quorum_exit`.
 pub(crate) const FORBID: Form = Form::Fields {
     names: &["forbid"],
-    parse: |line| parse_word_list(line, "forbid", Phrase::DocAction),
+    parse: |line| parse_word_list(line, "forbid", phrase::DocAction),
     format: |fields| Form::Words.format_field("forbid", fields),
 };
 
 /// The only actions that a task allows.
 pub(crate) const ONLY: Form = Form::Fields {
     names: &["only"],
-    parse: |line| parse_word_list(line, "only", Phrase::DocAction),
+    parse: |line| parse_word_list(line, "only", phrase::DocAction),
     format: |fields| Form::Words.format_field("only", fields),
 };
 
 pub(crate) const OVERLAYS: Form = Form::Fields {
     names: &["overlays"],
-    parse: |line| parse_word_list(line, "overlays", Phrase::DocOverlay),
+    parse: |line| parse_word_list(line, "overlays", phrase::DocOverlay),
     format: |fields| Form::Words.format_field("overlays", fields),
 };
 
@@ -320,9 +320,9 @@ pub(crate) const HIDDEN_DETAILS: Form = Form::Fields {
 
 fn parse_hidden_details(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let position = line.position();
-    let details = line.parse_list(&["until"], |line| parse_keyword(line, Phrase::DocConcept))?;
+    let details = line.parse_list(&["until"], |line| parse_keyword(line, phrase::DocConcept))?;
     if details.is_empty() {
-        return Err(line.expected_error(Phrase::DocConcept));
+        return Err(line.expected_error(phrase::DocConcept));
     }
     check_until(&details)?;
     Ok(vec![Field::new("details", Value::new(position, Data::List(details)))])
@@ -342,7 +342,7 @@ fn check_until(details: &[Value]) -> Result<(), DocError> {
     } else {
         return Ok(());
     };
-    let message = Phrase::DocUnknownNear.with("word", shorten(&word)).with("kind", Phrase::DocConcept);
+    let message = phrase::DocUnknownNear.with("word", shorten(&word)).with("kind", phrase::DocConcept);
     Err(DocError::new(at, message.with("near", shorten(&correction))))
 }
 
@@ -365,8 +365,8 @@ fn parse_word_list(line: &mut Line<'_>, field_name: &str, expected: Phrase) -> R
 pub(crate) const TIME_RANGE: Form = Form::Fields {
     names: &["from_ms", "to_ms"],
     parse: |line| {
-        let (from, to) = line.parse_time_range(Phrase::DocStretch)?;
-        let to = to.ok_or_else(|| DocError::expected(from.at, Phrase::DocOneTime, Phrase::DocTwoTimes))?;
+        let (from, to) = line.parse_time_range(phrase::DocStretch)?;
+        let to = to.ok_or_else(|| DocError::expected(from.at, phrase::DocOneTime, phrase::DocTwoTimes))?;
         Ok(vec![Field::new("from_ms", from), Field::new("to_ms", to)])
     },
     format: |fields| {

@@ -7,7 +7,7 @@ use crate::scenario::format::grammar::{Form, actions};
 use crate::scenario::format::keywords::all_keywords;
 use crate::scenario::syntax::characters::plain_chars;
 use crate::scenario::syntax::{DocError, closest_match, intended_word, parse_time, shorten};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 /// What begins a comment in other languages.
 const COMMENT_MARKERS: [&str; 8] = ["//", "REM ", "--", "/*", "<!--", ";", "%", "~~"];
@@ -20,7 +20,7 @@ fn standard_words(line: &mut Line<'_>) -> impl Iterator<Item = String> {
 
 fn next_standard_word(line: &mut Line<'_>, keywords: &[&str]) -> Option<String> {
     if is_at_time(line) {
-        let time = line.parse_time(Phrase::DocTime).ok()?;
+        let time = line.parse_time(phrase::DocTime).ok()?;
         let word: String = plain_chars(time.source_text()).filter(|c| !c.is_whitespace()).collect();
         return Some(word.to_ascii_lowercase());
     }
@@ -42,7 +42,7 @@ fn is_at_time(line: &Line<'_>) -> bool {
     // Splitting a long word into times would take quadratic time.
     let is_short = line.peek().is_some_and(|token| token.source.len() < 64);
     // After `kill`, `0 d` is two monitors.
-    is_short && line.fork().parse_time(Phrase::DocTime).is_ok_and(|time| !time.source_text().ends_with(" d"))
+    is_short && line.fork().parse_time(phrase::DocTime).is_ok_and(|time| !time.source_text().ends_with(" d"))
 }
 
 /// Builds a "did you mean" message that suggests `replacement`. The message's `near` placeholder gets a shortened copy
@@ -54,7 +54,7 @@ fn suggestion_message(phrase: Phrase, replacement: String) -> LocalizedText {
 
 /// Returns the keyword that a line begins with, even if it is misspelled.
 pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
-    let first_token = Line::detached(line).next_label(Phrase::DocStatement).ok()?;
+    let first_token = Line::detached(line).next_label(phrase::DocStatement).ok()?;
     closest_match(&first_token.text, &statement_keywords())
 }
 
@@ -62,8 +62,8 @@ pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
 pub(super) fn ceph_conf_error(line: &Line<'_>) -> Option<DocError> {
     let (name, value) = line.cursor.rest.split('#').next()?.split_once('=')?;
     let option = OPTIONS.iter().find(|option| option.name.split('_').eq(name.split_whitespace()))?;
-    let message = suggestion_message(Phrase::DocUnknownNear, ["option", option.name, value.trim()].join(" "));
-    Some(DocError::new(line.position(), message.with("word", name.trim()).with("kind", Phrase::DocStatement)))
+    let message = suggestion_message(phrase::DocUnknownNear, ["option", option.name, value.trim()].join(" "));
+    Some(DocError::new(line.position(), message.with("word", name.trim()).with("kind", phrase::DocStatement)))
 }
 
 /// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`.
@@ -72,7 +72,7 @@ pub(super) fn misplaced_keyword_error(mut line: Line<'_>) -> Option<DocError> {
     if statement.keyword != "at" {
         return None;
     }
-    let time = line.parse_time(Phrase::DocTime).ok()?;
+    let time = line.parse_time(phrase::DocTime).ok()?;
     let token = line.advance()?;
     let prefix = match token.keyword().as_str() {
         "note" => "note",
@@ -82,8 +82,8 @@ pub(super) fn misplaced_keyword_error(mut line: Line<'_>) -> Option<DocError> {
     };
 
     let rest = standard_words(&mut line).collect::<Vec<_>>().join(" ");
-    let message = suggestion_message(Phrase::DocUnknownNear, [prefix, time.source_text(), &rest].join(" "));
-    Some(DocError::new(token.position, message.with("word", token.typed()).with("kind", Phrase::DocAction)))
+    let message = suggestion_message(phrase::DocUnknownNear, [prefix, time.source_text(), &rest].join(" "));
+    Some(DocError::new(token.position, message.with("word", token.typed()).with("kind", phrase::DocAction)))
 }
 
 /// Returns the error for a line whose first token is not a keyword.
@@ -94,24 +94,24 @@ pub(super) fn unknown_statement_error(mut line: Line<'_>) -> DocError {
         && let Some(marker) = COMMENT_MARKERS.iter().find(|marker| source.starts_with(*marker))
     {
         let comment = ["# ", source[marker.len()..].trim_start()].concat();
-        let message = suggestion_message(Phrase::DocUnknownNear, comment.trim_end().to_owned());
-        return DocError::new(line.position(), message.with("word", marker.trim()).with("kind", Phrase::DocStatement));
+        let message = suggestion_message(phrase::DocUnknownNear, comment.trim_end().to_owned());
+        return DocError::new(line.position(), message.with("word", marker.trim()).with("kind", phrase::DocStatement));
     }
     if source.starts_with('-') {
-        return DocError::new(line.position(), Phrase::DocDashedLine);
+        return DocError::new(line.position(), phrase::DocDashedLine);
     }
 
-    let first_token = line.fork().next_label(Phrase::DocStatement).ok();
+    let first_token = line.fork().next_label(phrase::DocStatement).ok();
     let Some(first_token) = first_token.filter(|token| token.kind == TokenKind::Unquoted) else {
-        return line.expected_error(Phrase::DocStatementSuch);
+        return line.expected_error(phrase::DocStatementSuch);
     };
 
     let words: Vec<String> = standard_words(&mut line).collect();
     let message = match find_suggestion(&words) {
         Some((phrase, replacement)) => suggestion_message(phrase, replacement),
-        None => Phrase::DocNoStatement.into(),
+        None => phrase::DocNoStatement.into(),
     };
-    let message = message.with("word", shorten(first_token.source)).with("kind", Phrase::DocStatement);
+    let message = message.with("word", shorten(first_token.source)).with("kind", phrase::DocStatement);
     DocError::new(first_token.position, message)
 }
 
@@ -120,7 +120,7 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
     let first_word = words.first()?.to_ascii_lowercase();
     let first_word = first_word.as_str();
     let line = words.join(" ");
-    let suggest = |statement: String| Some((Phrase::DocUnknownNear, statement));
+    let suggest = |statement: String| Some((phrase::DocUnknownNear, statement));
 
     // `12s kill 0` and `12s "text"` lack their keywords.
     if let Some(time) = extract_time(first_word)
@@ -131,10 +131,10 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
         return suggest(statement.trim_end().to_owned());
     }
     if starts_with_action_name(words) {
-        return Some((Phrase::DocNeedsTime, format_at_statement(words, 0)?));
+        return Some((phrase::DocNeedsTime, format_at_statement(words, 0)?));
     }
     if CONDITIONS.contains(&first_word) {
-        return Some((Phrase::DocNeedsExpect, format!("expect at 30s {line}")));
+        return Some((phrase::DocNeedsExpect, format!("expect at 30s {line}")));
     }
     if OPTIONS.iter().any(|option| option.name == first_word) {
         return suggest(format!("option {line}"));

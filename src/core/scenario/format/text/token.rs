@@ -2,7 +2,7 @@
 
 use crate::scenario::syntax::characters::{is_blank, plain_chars, to_plain};
 use crate::scenario::syntax::{Cursor, Data, DocError, Number, Position, Value, quoted};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 pub(super) const OPERATORS: [&str; 7] = ["->", ">=", "<=", "==", "|", "*", "→"];
 
@@ -139,11 +139,11 @@ fn take_strict_text(cursor: &mut Cursor<'_>, start: Position) -> Result<String, 
     loop {
         let position = cursor.position;
         match cursor.next() {
-            None => return Err(DocError::new(start, Phrase::DocOpenQuote)),
+            None => return Err(DocError::new(start, phrase::DocOpenQuote)),
             Some('"') => return Ok(text),
             Some('\\') => match take_escape(cursor, "\"") {
                 Some(escaped) => text.push(escaped),
-                None => return Err(DocError::new(position, Phrase::DocQuoteEscape)),
+                None => return Err(DocError::new(position, phrase::DocQuoteEscape)),
             },
             Some(c) => text.push(c),
         }
@@ -176,7 +176,7 @@ fn take_lenient_text(cursor: &mut Cursor<'_>, closings: &str, start: Position) -
         }
         text.push(c);
     }
-    Err(DocError::new(start, Phrase::DocOpenQuote))
+    Err(DocError::new(start, phrase::DocOpenQuote))
 }
 
 /// Consumes the character after a backslash if the two form an escape, and returns the character that they represent.

@@ -6,12 +6,12 @@ use crate::scenario::syntax::characters::{is_invisible, plain_chars, to_plain};
 use crate::scenario::syntax::{
     Cursor, Data, DocError, Number, Value, format_duration, has_ambiguous_comma, shorten, take_range_start, take_time,
 };
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, phrase};
 
 impl<'a> Line<'a> {
     /// Parses a time into a value in milliseconds.
     pub(crate) fn parse_time(&mut self, label: Phrase) -> Result<Value, DocError> {
-        self.take_time_at(self.cursor.clone()).ok_or_else(|| self.time_error(Phrase::DocTimeSuch.with("what", label)))
+        self.take_time_at(self.cursor.clone()).ok_or_else(|| self.time_error(phrase::DocTimeSuch.with("what", label)))
     }
 
     /// Parses a time with an optional sign (`+8s`, `-200ms`) into a value in milliseconds.
@@ -24,7 +24,7 @@ impl<'a> Line<'a> {
         }
         let sign = cursor.since(&start);
 
-        let time = self.take_time_at(cursor).ok_or_else(|| self.time_error(Phrase::DocOffsetSuch))?;
+        let time = self.take_time_at(cursor).ok_or_else(|| self.time_error(phrase::DocOffsetSuch))?;
         let source = [sign, time.source_text()].concat();
         let data = match time.data {
             Data::Number(millis) if is_negative => Data::Number(millis.negated()),
@@ -35,7 +35,7 @@ impl<'a> Line<'a> {
 
     /// Parses a time range (`20ms..60ms`) or a single time into values in milliseconds.
     pub(crate) fn parse_time_range(&mut self, label: Phrase) -> Result<(Value, Option<Value>), DocError> {
-        let expected = || Phrase::DocRangeSuch.with("what", label);
+        let expected = || phrase::DocRangeSuch.with("what", label);
         let start = self.cursor.clone();
         let mut cursor = start.clone();
         let Some((from_us, source)) = take_range_start(&mut cursor) else {
@@ -78,7 +78,7 @@ impl<'a> Line<'a> {
             && token.kind == TokenKind::Unquoted
             && token.text.split(|c: char| !c.is_ascii_digit() && c != ',').any(has_ambiguous_comma)
         {
-            return Err(DocError::new(token.position, Phrase::DocAmbiguousComma.with("word", shorten(token.source))));
+            return Err(DocError::new(token.position, phrase::DocAmbiguousComma.with("word", shorten(token.source))));
         }
         Ok(())
     }
@@ -100,10 +100,10 @@ impl<'a> Line<'a> {
         let token = Token::unquoted(&self.cursor);
         let digits = token.text.strip_prefix('#').filter(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
         let Some(digits) = digits else {
-            return Err(self.expected_error(Phrase::DocOrdinalSuch));
+            return Err(self.expected_error(phrase::DocOrdinalSuch));
         };
         let Some(number) = Number::parse(digits.trim_end_matches('.')) else {
-            return Err(token.expected_error(Phrase::DocOrdinalSuch));
+            return Err(token.expected_error(phrase::DocOrdinalSuch));
         };
 
         let token = self.consume(token);
@@ -112,7 +112,7 @@ impl<'a> Line<'a> {
 
     /// Parses a monitor reference. An unquoted number is an initial rank, and anything else is a name.
     pub(crate) fn parse_mon(&mut self) -> Result<Value, DocError> {
-        self.parse_mon_expecting(Phrase::DocMonSuch)
+        self.parse_mon_expecting(phrase::DocMonSuch)
     }
 
     /// Like [`Self::parse_mon`], but error messages use `expected` to describe the valid input.
@@ -129,7 +129,7 @@ impl<'a> Line<'a> {
     pub(crate) fn parse_non_empty_mons(&mut self, stop_words: &[&str]) -> Result<Vec<Value>, DocError> {
         let mons = self.parse_list(stop_words, Self::parse_mon)?;
         if mons.is_empty() {
-            return Err(self.expected_error(Phrase::DocMonSuch));
+            return Err(self.expected_error(phrase::DocMonSuch));
         }
         Ok(mons)
     }
@@ -138,7 +138,7 @@ impl<'a> Line<'a> {
     pub(crate) fn is_at_link(&self) -> Result<bool, DocError> {
         let Some(token) = self.peek() else { return Ok(false) };
         if begins_with_ambiguous_link(self.cursor.rest) {
-            let message = Phrase::DocAmbiguousLink.with("word", shorten(self.cursor.rest));
+            let message = phrase::DocAmbiguousLink.with("word", shorten(self.cursor.rest));
             return Err(DocError::new(token.position, message));
         }
 
@@ -152,7 +152,7 @@ impl<'a> Line<'a> {
         if let Some((offset, hyphen)) = self.link_hyphen()
             && !self.is_before_operator()
         {
-            self.record(ExpectedToken::Word(Phrase::DocMonSuch));
+            self.record(ExpectedToken::Word(phrase::DocMonSuch));
             let from = self.consume_bytes(offset).to_number_or_text();
             let operator = self.consume_bytes(hyphen.len_utf8());
             return Ok((from, Value::new(operator.position, Data::Bool(true))));
@@ -165,7 +165,7 @@ impl<'a> Line<'a> {
         } else if self.eat("->") {
             false
         } else {
-            return Err(self.expected_error(Phrase::DocLinkSign));
+            return Err(self.expected_error(phrase::DocLinkSign));
         };
         Ok((from, Value::new(position, Data::Bool(is_two_way))))
     }
@@ -205,11 +205,11 @@ impl<'a> Line<'a> {
     /// Parses an answer to a question. An unquoted answer is text too, so it keeps its characters.
     pub(crate) fn parse_answer(&mut self, ends_at_comma: bool) -> Result<Value, DocError> {
         let Some(first) = self.peek().filter(|token| token.kind != TokenKind::Quoted) else {
-            return Ok(self.next_word(Phrase::DocAnswer)?.text_value());
+            return Ok(self.next_word(phrase::DocAnswer)?.text_value());
         };
         // `→` and full-width characters are ordinary text in an answer.
         if first.kind == TokenKind::Operator && first.source.is_ascii() {
-            return Err(first.expected_error(Phrase::DocAnswer));
+            return Err(first.expected_error(phrase::DocAnswer));
         }
         if let Some(time) = self.take_spaced_time_answer() {
             return Ok(time);
@@ -271,7 +271,7 @@ impl<'a> Line<'a> {
             None => false,
         };
         if is_quoted {
-            return Ok(self.next_word(Phrase::DocTitle)?.text_value());
+            return Ok(self.next_word(phrase::DocTitle)?.text_value());
         }
 
         // Treat the title as one quoted token, so that the editor highlights it as text.

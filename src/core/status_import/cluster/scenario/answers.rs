@@ -8,7 +8,7 @@ use crate::scenario::{Origin, ReportedLeader, Scenario, addr_key, limits};
 use crate::sim::{MonSpec, Starts, default_addr};
 use crate::status_import::cluster::known_to_differ;
 use crate::status_import::observation::{Answer, Monmap};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// Applies each `mon_status` answer to `scenario`. `monmap` is the scenario's monmap, without placeholder addresses.
 pub(super) fn apply_mon_statuses(cluster: &ObservedCluster<'_>, monmap: &Monmap, scenario: &mut Scenario) {
@@ -124,18 +124,18 @@ fn add_remarks(cluster: &ObservedCluster<'_>, scenario: &mut Scenario) {
         .iter()
         .map(|status| format!("mon.{} {}", status.name, status.answer.state.name()))
         .collect();
-    let summary = Phrase::GivenAnswers.with("count", states.len() as u64).with("states", states.join(", "));
+    let summary = phrase::GivenAnswers.with("count", states.len() as u64).with("states", states.join(", "));
     scenario.import_remarks.push(summary);
     scenario.import_remarks.extend(partition_remark(cluster));
 
     for MonStatus { name, answer, .. } in &cluster.mon_statuses {
         let epoch = answer.monmap.epoch.unwrap_or_default();
         let phrase = if known_to_differ(&answer.monmap.fsid, &scenario.fsid) {
-            Phrase::GivenOtherCluster
+            phrase::GivenOtherCluster
         } else if find_monitor(scenario, name).is_none() {
-            Phrase::GivenNoSeat
+            phrase::GivenNoSeat
         } else if epoch != u64::from(scenario.monmap_epoch) {
-            Phrase::GivenOtherMap
+            phrase::GivenOtherMap
         } else {
             continue;
         };
@@ -154,5 +154,5 @@ fn partition_remark(cluster: &ObservedCluster<'_>) -> Option<LocalizedText> {
     let second_group = groups.find(|group| group.iter().all(|mon| !first_group.contains(mon)))?;
 
     let format_names = |names: &[String]| format!("mon.{}", names.join(", mon."));
-    Some(Phrase::GivenHalves.with("some", format_names(first_group)).with("others", format_names(second_group)))
+    Some(phrase::GivenHalves.with("some", format_names(first_group)).with("others", format_names(second_group)))
 }

@@ -6,7 +6,7 @@ use crate::scenario::{Origin, RankOrder, ReportedLeader, Scenario, limits, rank_
 use crate::sim::{MonSpec, Session};
 use crate::status_import::Listing;
 use crate::status_import::observation::Monmap;
-use crate::text::Phrase;
+use crate::text::phrase;
 
 pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
     listing.guess_edition();
@@ -27,7 +27,7 @@ pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
 
     for (index, member) in listing.mons.into_iter().enumerate() {
         if member.location.is_unusable() {
-            scenario.import_remarks.push(Phrase::PrintedNoSite.with("name", member.name.as_str()));
+            scenario.import_remarks.push(phrase::PrintedNoSite.with("name", member.name.as_str()));
         }
         scenario.monitors.push(MonSpec {
             name: member.name,
@@ -55,7 +55,7 @@ pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
         set_min_release(&mut scenario, listing.min_release);
     }
     if listing.is_stretch_mode && scenario.tiebreaker.is_none() {
-        scenario.import_remarks.push(Phrase::PrintedNoTiebreaker.into());
+        scenario.import_remarks.push(phrase::PrintedNoTiebreaker.into());
     }
     scenario
 }
@@ -65,9 +65,9 @@ pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
 pub(super) fn correct_address_remark(cluster: &ObservedCluster<'_>, monmap: &Monmap, scenario: &mut Scenario) {
     let answered_members = cluster.answers().flat_map(|answer| &answer.monmap.members);
     let has_real_address = monmap.members.iter().chain(answered_members).any(|member| member.address.is_some());
-    let remark = scenario.import_remarks.iter_mut().find(|remark| remark.contains(Phrase::PrintedNoAddresses));
+    let remark = scenario.import_remarks.iter_mut().find(|remark| remark.contains(phrase::PrintedNoAddresses));
     if has_real_address && let Some(remark) = remark {
-        *remark = Phrase::PrintedSomeAddresses.into();
+        *remark = phrase::PrintedSomeAddresses.into();
     }
 }
 
@@ -81,7 +81,7 @@ pub(super) fn resolve_names(scenario: &mut Scenario, names: &str) -> Vec<MonId> 
     for name in names.split([',', ' ']).filter(|name| !name.is_empty()) {
         match find_monitor(scenario, name) {
             Some(id) => ids.push(id),
-            None => scenario.import_remarks.push(Phrase::PrintedStranger.with("name", name)),
+            None => scenario.import_remarks.push(phrase::PrintedStranger.with("name", name)),
         }
     }
     ids
@@ -92,8 +92,8 @@ fn set_min_release(scenario: &mut Scenario, release_number: u64) {
     scenario.min_release = Release::find(&release_number.to_string());
     let remark = match scenario.min_release {
         Some(release) if u64::from(release.0) == release_number => return,
-        Some(release) => Phrase::PrintedNewer.with("known", release.name()),
-        None => Phrase::PrintedNoRelease.into(),
+        Some(release) => phrase::PrintedNewer.with("known", release.name()),
+        None => phrase::PrintedNoRelease.into(),
     };
     scenario.import_remarks.push(remark.with("number", release_number));
 }

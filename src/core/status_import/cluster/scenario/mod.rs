@@ -14,7 +14,7 @@ use crate::mon::{Edition, Release, Strategy};
 use crate::scenario::{Scenario, limits};
 use crate::status_import::Listing;
 use crate::status_import::observation::{Answer, Fact, Member, Monmap, Observation};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// Maximum number of `mon_status` answers to use. Damaged input can name any number of monitors.
 const MAX_MON_STATUSES: usize = 64;
@@ -159,13 +159,13 @@ impl<'a> ObservedCluster<'a> {
             listing.disallowed_leaders.clone_from(&dump.disallowed_leaders);
         } else if let Some(leader) = self.leader_without_lowest_rank(logged_leader) {
             listing.strategy = Strategy::Connectivity;
-            listing.remarks.push(Phrase::PrintedStrategyInferred.with("name", leader));
+            listing.remarks.push(phrase::PrintedStrategyInferred.with("name", leader));
         } else {
             return;
         }
 
         listing.edition = Edition::Modern;
-        let strategy_remark = Phrase::PrintedGuessed.with("command", listing.command);
+        let strategy_remark = phrase::PrintedGuessed.with("command", listing.command);
         listing.remarks.retain(|remark| *remark != strategy_remark);
     }
 
@@ -192,7 +192,7 @@ impl<'a> ObservedCluster<'a> {
         }
         if chosen_monmap.is_in_rank_order() {
             let guessed_rank_remarks =
-                [Phrase::GivenRanks, Phrase::GivenRanksGuessed, Phrase::PrintedRanksGuessed].map(LocalizedText::from);
+                [phrase::GivenRanks, phrase::GivenRanksGuessed, phrase::PrintedRanksGuessed].map(LocalizedText::from);
             listing.remarks.retain(|remark| !guessed_rank_remarks.contains(remark));
         }
 
@@ -225,7 +225,7 @@ impl<'a> ObservedCluster<'a> {
         let chosen_monmap = self.monmap?;
         let Some(epoch) = chosen_monmap.epoch else {
             let has_other_members = self.monmaps().any(|monmap| !has_same_members(monmap, chosen_monmap));
-            return has_other_members.then(|| Phrase::GivenOtherMembers.into());
+            return has_other_members.then(|| phrase::GivenOtherMembers.into());
         };
 
         let monmaps = self
@@ -243,7 +243,7 @@ impl<'a> ObservedCluster<'a> {
         if epochs.iter().all(is_used) {
             return None;
         }
-        Some(Phrase::PrintedNewest.with("count", epochs.len() as u64).with("epoch", epoch))
+        Some(phrase::PrintedNewest.with("count", epochs.len() as u64).with("epoch", epoch))
     }
 
     /// Returns a warning if the input describes other clusters that the scenario ignores.
@@ -257,6 +257,6 @@ impl<'a> ObservedCluster<'a> {
         if fsids.len() <= 1 || fsids.iter().all(|fsid| is_used(fsid)) {
             return None;
         }
-        Some(Phrase::GivenClusters.with("count", fsids.len() as u64))
+        Some(phrase::GivenClusters.with("count", fsids.len() as u64))
     }
 }

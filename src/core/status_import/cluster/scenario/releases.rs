@@ -7,7 +7,7 @@ use crate::mon::{Edition, Release};
 use crate::scenario::Scenario;
 use crate::status_import::commands::versions::{ALL_MONS, UNKNOWN_PROGRAM};
 use crate::status_import::observation::{Fact, Observation};
-use crate::text::Phrase;
+use crate::text::phrase;
 
 impl ObservedCluster<'_> {
     /// Returns the oldest release that the input shows for any monitor.
@@ -28,7 +28,7 @@ impl ObservedCluster<'_> {
         let usual_release = unnamed_releases.first().copied().unwrap_or(min_release).max(min_release);
         let has_unknown_release = scenario.monitors.iter().any(|mon| self.release_of(&mon.name).is_none());
         if has_unknown_release && unnamed_releases.last().is_some_and(|newest| *newest > usual_release) {
-            scenario.import_remarks.push(Phrase::PrintedReleasesMixed.with("release", usual_release.title()));
+            scenario.import_remarks.push(phrase::PrintedReleasesMixed.with("release", usual_release.title()));
         }
 
         // A monitor without a release of its own runs the minimum release.
@@ -52,7 +52,7 @@ impl ObservedCluster<'_> {
 
         let guesses = self.observations.iter().filter(|observation| observation.source.summary == UNKNOWN_PROGRAM);
         let release = guesses.filter_map(release_in).min().unwrap_or(Release::TENTACLE);
-        scenario.import_remarks.push(Phrase::PrintedReleaseAssumed.with("release", release.title()));
+        scenario.import_remarks.push(phrase::PrintedReleaseAssumed.with("release", release.title()));
         release
     }
 

@@ -8,7 +8,7 @@ use crate::sim::Starts;
 use crate::status_import::Listing;
 use crate::status_import::cluster::{StatusClaims, is_monmap_outdated};
 use crate::status_import::observation::{Fact, Observation};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, phrase};
 
 /// The observed state in which the simulated cluster starts.
 struct InitialState<'a> {
@@ -146,10 +146,10 @@ fn state_without_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &Scenario) 
 
 /// Updates the import warnings to say whether the ranks, the quorum, or both had to be guessed.
 fn update_assumption_remarks(remarks: &mut Vec<LocalizedText>, is_quorum_known: bool) {
-    let both_guessed_remark = LocalizedText::from(Phrase::PrintedRanksGuessed);
+    let both_guessed_remark = LocalizedText::from(phrase::PrintedRanksGuessed);
     match remarks.iter_mut().find(|remark| **remark == both_guessed_remark) {
-        Some(remark) if is_quorum_known => *remark = Phrase::GivenRanks.into(),
-        None if !is_quorum_known => remarks.push(Phrase::GivenQuorum.into()),
+        Some(remark) if is_quorum_known => *remark = phrase::GivenRanks.into(),
+        None if !is_quorum_known => remarks.push(phrase::GivenQuorum.into()),
         _ => {}
     }
 }

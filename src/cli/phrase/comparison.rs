@@ -1,0 +1,8 @@
+//! Text for comparing two runs side by side.
+
+monscope_core::phrases! {
+    CompareCliRow = "{run}: active leader: {leader}; since the first quorum, elections: {n}, \
+        map updates blocked: {span}",
+    CompareCliSecondRun = "second run (“{run}”): {warning}",
+    CompareCliEnd = "The comparison ends at {at} s.",
+}

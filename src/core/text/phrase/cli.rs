@@ -1,0 +1,7 @@
+//! Command-line messages.
+
+crate::phrases! {
+    CliExpectFailed = "expectation failed: `{expect}`",
+    CliExpectVoid = "skipped `{expect}`: a user action changed the course of the simulation before this expectation \
+        was due",
+}

@@ -1,0 +1,7 @@
+//! The page's forms and results for sweeps and searches.
+
+crate::phrases! {
+    AskLeaderCrash = "What if the leader crashes?",
+    AskBrokenLink = "What if a link to the leader fails?",
+    AskCrashes = "What if {n} monitors crash?",
+}

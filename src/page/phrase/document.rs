@@ -1,0 +1,8 @@
+//! Errors and warnings about scenario documents and links. Text in backticks is syntax, and is not translated.
+
+monscope_core::phrases! {
+    // API calls.
+    CallNumber = "expected a finite number within the supported range, found `{number}`",
+    CallPlain = "expected a JSON-compatible value, found a value of type {kind}",
+    CallUndrawable = "this browser could not create the elements needed to draw the cluster; try another browser",
+}

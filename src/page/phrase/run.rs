@@ -1,0 +1,103 @@
+//! Text that describes a run: monitor labels, the verdict, the timeline, the log, and the Why, Inspect and What if
+//! panels.
+
+monscope_core::phrases! {
+    // Names of states.
+    StateLeader = "leader",
+
+    // The timeline.
+    StripLabel = "Timeline",
+    StripNow = "{at} seconds. {verdict}",
+    StripSqueezed = "Compressed",
+    StripReal = "To scale",
+    StripScale = "Time scale",
+
+    // Accessibility: screen reader announcements and reduced motion.
+    PageRegion = "Monitor cluster",
+    PageLinks = "Links",
+    TimeInSteps = "step by step",
+    TimeLoop = "Loop",
+    TimeLoopFrom = "from here",
+    TimeLoopTo = "to here",
+
+    // The Why panel.
+    WhyTitle = "Why",
+    WhyBecause = "Because",
+    WhyExplain = "What led to this",
+    WhyCauses = "{n} causes",
+    WhyCause = "1 cause",
+    WhyEffects = "Effects",
+    WhyNoEffects = "none yet",
+    WhyReturn = "Back to {at} s",
+    WhyMore = "{n} more",
+    WhyTimes = "× {n}",
+    WhyReference = "Read about this step",
+    WhyYes = "yes",
+    WhyNo = "no",
+    WhyNothing = "Nothing has happened yet. Play or step through the simulation, or select a line in the log.",
+    WhyStop = "Stop here next time",
+    WhyStopTitle = "Stop the next time {mon} takes this branch",
+    GuidesUnavailable = "The guides could not be loaded. They are also in the manual, under Troubleshooting.",
+    ManualLoading = "Loading the explanation…",
+    ManualUnavailable = "The explanation could not be loaded. Check your connection, then reopen this dialog.",
+    ManualExample = "Open an example of this step",
+    ReferenceTitle = "All branches, grouped by function",
+    ReferenceHint = "This reference lists each decision that a monitor makes and the Ceph function that implements it. \
+        The Log and Why panels refer to these IDs.",
+    TabsLabel = "Panels",
+    InspectTitle = "Inspect",
+    WhatIfTitle = "What if",
+    InspectBelieves = "{mon} believes",
+    InspectTruth = "actual state at {at} s",
+    InspectFields = "Fields",
+    InspectCeph = "As Ceph prints it",
+    InspectMonitor = "Monitor",
+    InspectDisk = "On disk",
+    InspectDiskNote = "survives a restart",
+    InspectMemory = "In memory",
+    InspectMemoryNote = "lost on restart",
+    InspectTimers = "Timers",
+    InspectTimersNote = "measured in simulated time",
+    InspectWire = "In flight",
+    InspectQuiet = "No messages in flight.",
+    InspectScores = "Scores",
+    InspectScoresNote = "each row shows one monitor's scores for its peers",
+    InspectScore = "rank {from} reports {score} for rank {to}",
+    InspectScoreDead = "rank {from} considers rank {to} dead and reports a score of {score}",
+    InspectScoreRank = "rank",
+    InspectTotal = "current total",
+    InspectFrozen = "this round",
+    InspectDown = "{mon} is not running. Its on-disk state is preserved, but its in-memory state is lost.",
+    InspectChanged = "changed",
+    WhatIfHead = "What if I lose a monitor?",
+    WhatIfSettles = "Waiting for the cluster to settle …",
+    WhatIfHopeless = "In its current state, this cluster cannot settle on one stable quorum.",
+    WhatIfNoSpare = "There is no monitor to spare: if {=strong}one{/} fails, the cluster may lose quorum.",
+    WhatIfSpareOne = "You can lose {=strong}one more{/} monitor and keep a quorum. Losing {=strong}two more{/} \
+        monitors can break the quorum.",
+    WhatIfSpare = "You can lose {=strong}{spare} more{/} monitors and keep a quorum. Losing {=strong}{fatal} more{/} \
+        monitors can break the quorum.",
+    WhatIfProgress = " {n} of {all} simulated",
+    WhatIfLose = "If I lose",
+    WhatIfLeads = "new leader",
+    WhatIfQuorum = "quorum",
+    WhatIfSeconds = "map updates blocked",
+    WhatIfWaits = "…",
+    WhatIfNobody = "{=fault}no leader{/}: {left} of {all} monitors left, {need} needed",
+    WhatIfNever = "{=fault}no single stable quorum{/}, although {left} of {all} monitors remain",
+    WhatIfOpen = "Open",
+    WhatIfOpenSays = "Open the simulation in which the cluster loses {mons} ({leader} leads after {span})",
+    WhatIfOpenNobody = "Open the simulation in which the cluster loses {mons}: no leader, {left} left",
+    WhatIfOpenUnstable = "Open the simulation in which the cluster loses {mons}: no single stable quorum, \
+        {left} left",
+    WhatIfRange = "{least} to {most} s",
+    WhatIfRun = "Losing {mons}",
+    WhatIfPairs = "Pairs",
+    WhatIfLeft = "{n} left",
+    WhatIfKept = "These results are for the cluster before the loss that you opened.",
+    WhatIfAnalyze = "Analyze the current cluster",
+    WhatIfNote = "Each simulation starts from the current moment, waits for the cluster to settle, and then kills the \
+        monitor being tested. Later scripted actions are skipped. The vertical line shows the median outage duration \
+        across three simulations. In each simulation, the failure occurs at a different point in the lease cycle. The \
+        bar extends from the shortest outage to the longest, on a scale of 0 to 20 s.",
+}

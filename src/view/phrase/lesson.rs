@@ -1,0 +1,9 @@
+//! Text for stories, lessons and the course.
+
+monscope_core::phrases! {
+    TaskReached = "The goal was reached {span} after {action}.",
+    TaskReachedAtOnce = "The goal was reached as soon as {action}.",
+    TaskReachedAllBlocked = "The goal was reached {span} after {action}. Map updates were blocked the whole time.",
+    TaskReachedBlocked = "The goal was reached {span} after {action}. In that time, map updates were blocked for \
+        {blocked}.",
+}

@@ -1,0 +1,108 @@
+//! The page's navigation, controls, menus, dialogs and help.
+
+monscope_core::phrases! {
+    PageYourCluster = "Your cluster",
+    PageUntitled = "Untitled",
+    PageFactMonitors = "{n} monitors",
+    PageFactMonitor = "1 monitor",
+    PageFactSeed = "seed {seed}",
+    PageMonitor = "mon.{mon}, rank {rank}, {state}, epoch {epoch}",
+    PageMonitorDown = "mon.{mon}, rank {rank}, {state}",
+    PageMonitorOutside = "mon.{mon}, not in the monmap, {state}, epoch {epoch}",
+    PageMonitorUnranked = "mon.{mon}, {state}, epoch {epoch}",
+    PageMonitorUnrankedDown = "mon.{mon}, {state}",
+    PageMonitorPaused = ", paused",
+    PageMonitorQuorum = ", quorum {quorum}",
+    PageMonitorAcked = ", acked mon.{peer}",
+    PageLink = "Link {mon} – {peer}",
+    PageLinkCut = "Link {mon} – {peer}, cut",
+    PageLinkCutOneWay = "Link {mon} – {peer}: messages to {to} are blocked",
+    PageLinkFilter = "Link {mon} – {peer}: dropping {messages}",
+    PageLinkFilterOneWay = "Link {mon} – {peer}: dropping {messages} sent to {to}",
+    PageNone = "–",
+
+    // Navigation and story steps.
+    NavLearn = "Learn",
+    NavSandbox = "Sandbox",
+    NavTroubleshoot = "Troubleshoot",
+    LinkMode = "a page mode",
+
+    // Menus of monitors, links and messages.
+    MenuMonitor = "Actions on mon.{mon}",
+    MenuMonTitle = "{=strong}mon.{mon}{/} · ",
+    MenuLink = "Actions on the link mon.{mon} – mon.{peer}",
+    MenuMessage = "Actions on {message}",
+    MenuSeveral = "Actions on {mons}",
+    MenuHealLink = "Heal the link to mon.{peer}",
+    MenuLinkTo = "Link to",
+    MenuWhatIf = "What if it is lost?",
+    MenuWhatIfBoth = "What if both are lost?",
+    MenuDeliverWith = "Deliver now, with all earlier messages ({n})",
+    RefusedDown = "mon.{mon} is not running.",
+    RefusedPaused = "mon.{mon} is paused and can't respond.",
+    RefusedNoneRuns = "None of these monitors is running.",
+    RefusedEverybody = "A partition needs at least one monitor on each side.",
+    RefusedNoRules = "Luminous does not support disallowed leaders.",
+    RefusedClassic = "The classic strategy does not support disallowed leaders.",
+    RefusedNoSeat = "This monitor is not in the monmap.",
+    RefusedLast = "At least one monitor must be allowed to lead.",
+    RefusedLossless = "Messages cannot be dropped in a lossless session.",
+    RefusedArrived = "The message has already arrived.",
+    FlightWhat = "{=strong}{message}{/} from mon.{mon} to mon.{peer}",
+    FlightShort = "{=strong}{message}{/} {from} → {to}",
+    FlightLands = "Arrives in {left}.",
+    FlightLandsAnd = "Arrives in {left}. Result: {what}.",
+    FlightLost = "This message will be lost in {left} ({what}).",
+    FlightHeld = "This message is held until the connection is restored.",
+    FlightHeldByCut = "This message is held until the link is healed.",
+    FlightArrived = "Waiting for mon.{peer}, which is paused.",
+    FlightWillWait = "This message will be delayed because the link or the receiver is unavailable.",
+    RangeMillis = "{from}–{to} ms",
+    RangeSeconds = "{from}–{to} s",
+    Percent = "{n} %",
+
+    // The log.
+    LogEssential = "hide leases, pings, probes",
+    LogAll = "everything",
+    LogElections = "elections",
+    LogProbes = "probes",
+    LogPaxos = "Paxos and leases",
+    LogSync = "sync",
+    LogTimers = "timers",
+    LogThrownAway = "dropped or lost",
+    LogEpochs = "epoch changes",
+    LogDeeds = "actions",
+    LogYou = "{=fault}you: {what}{/}",
+    LogScript = "{=fault}script: {what}{/}",
+
+    // The Why panel.
+    WhyDisallowed = "disallowed",
+
+    // Sharing.
+    ShareOmitsTrial = "The actions that you tried in the preview are left out.",
+    ShareOmitsStory = "The notes and any questions are left out, because your actions have changed the run.",
+    ShareTaskSolved = "The lesson is left out. The recipient gets your actions and the task's goal, and sees that the \
+        task is solved.",
+    ShareTaskUnsolved = "The lesson is left out. The recipient gets your actions and the task's goal, and sees that \
+        the task is not solved.",
+    ShareOmitsAnswered = "Your answers changed the run, so those questions are left out. To share the whole lesson, \
+        go back to its first step.",
+    ShareNames = "The shared model contains the monitor names, and any addresses and sites (CRUSH locations).",
+    SharePlaceholders = "The shared model has placeholders instead of the monitor names, addresses and sites.",
+    ShareFsid = "It contains the fsid.",
+    ShareFsidReplaced = "The fsid is replaced by a placeholder.",
+    ShareSettings = "The model also contains any known ports, ranks, monitor states, quorum and leader, epochs, Ceph \
+        releases, monmap and election settings, faults with their timing, and the name of the imported command.",
+
+    // The settings of a run.
+    SetWrongWhole = "Enter a whole number from {lowest} to {highest}.",
+    SetWrongNumber = "Enter a number from {lowest} to {highest}.",
+    SetWrongOrder = "The maximum latency can't be less than the minimum.",
+    SetWrongLoss = "Message loss cannot be set for lossless sessions. Choose another session type first.",
+    SetWrongDuplicate = "Messages can be duplicated only in lossy sessions.",
+    SetWrongName = "“{name}” is not a valid name: use only letters, digits and -_.+",
+    SetWrongNoName = "Enter at least one monitor name.",
+    SetWrongTwice = "Two monitors are named {name}.",
+    SetWrongMany = "There can be at most 31 monitors, including those that join later.",
+    SetWrongNobody = "No monitor is named {name}.",
+}

@@ -1,0 +1,8 @@
+//! Text for the Troubleshoot page.
+
+monscope_core::phrases! {
+    // The start screen.
+    SymptomHangs = "`ceph -s` hangs",
+    SymptomOut = "One monitor is out of quorum",
+    SymptomElections = "Repeated elections",
+}
