@@ -7,12 +7,12 @@
 //! cargo run --release --example field -- --expect FILE
 //! ```
 //!
-//! Without a folder of timelines (`*.json`) it takes the runs of `tests/core/field/runs.jsonl.gz`. The last line is
+//! Without a folder of timelines (`*.json`) it takes the runs of `tests/field/runs.jsonl.gz`. The last line is
 //! `field: R runs, N rows, M rows with a reason, U unexplained`; the exit status is 0 when there is none of the latter,
 //! 1 when there is one or a recording lacks something, 2 for a command or recordings that can't be used. `--quiet`
 //! leaves out rows that agree; `--document` prints the scenario of one run, to be looked at in the page; `--extract`
 //! writes what is needed of a folder into one file; `--expect` writes the simulated side of the table, against which
-//! `tests/core/field.rs` holds quicker simulations.
+//! `src/core/tests/core/field.rs` holds quicker simulations.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -84,7 +84,7 @@ fn run() -> Result<usize, String> {
         if expected::to_text(known.iter().map(|(name, summary)| (name.clone(), summary)))
             != expected::to_text(written(&compared))
         {
-            println!("tests/core/field/expected.jsonl says something else: write it by --expect");
+            println!("tests/field/expected.jsonl says something else: write it by --expect");
         }
         for reason in table::unused_reasons(&compared.rows) {
             println!("no row needs this reason any more: {reason}");
@@ -96,7 +96,7 @@ fn run() -> Result<usize, String> {
 /// A file that comes with the repository.
 fn data(name: &str) -> PathBuf {
     let root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
-    root.join("tests/core/field").join(name)
+    root.join("tests/field").join(name)
 }
 
 fn written(compared: &compare::Comparison) -> impl Iterator<Item = (String, &summary::Summary)> {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use monscope_core::input::own_report::TITLE_TABLES;
 use monscope_core::mon::State;
 use monscope_core::mon::branches::BRANCHES;
 use monscope_core::scenario::gallery::{Entry, GALLERY};
@@ -10,7 +11,6 @@ use monscope_core::text::glossary::TERMS;
 use monscope_core::text::{ENGLISH_BRANCHES, Lang, Phrase, parse_catalog};
 use monscope_site::list_files;
 use monscope_view::wording::{outcome_text_id, state_text_id};
-use monscope_core::input::own_report::TITLE_TABLES;
 
 type Tables = &'static [(&'static str, &'static [Phrase])];
 

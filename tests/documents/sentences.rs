@@ -1,6 +1,8 @@
 //! Punctuation and counts are consistent across the English catalogs and the built-in scenarios.
 
 use monscope_core::scenario::gallery;
+use monscope_core::text::Lang;
+use monscope_page::phrase;
 
 use super::catalogs::english_catalogs;
 
@@ -22,4 +24,11 @@ fn no_count_is_a_fraction_of_the_majority() {
     let is_fraction = |text: &str| [" of {need", " of the {need", "/{need"].iter().any(|words| text.contains(words));
     let ids: Vec<String> = texts.filter(|(_, text)| is_fraction(text)).map(|(id, _)| id).collect();
     assert_eq!(ids, [""; 0]);
+}
+
+#[test]
+fn the_heal_buttons_and_the_recover_phase_have_different_labels() {
+    for (lang, heal) in Lang::ALL.iter().flat_map(|lang| [(lang, phrase::HealPartition), (lang, phrase::MenuHeal)]) {
+        assert_ne!(lang.text(heal), lang.text(phrase::PhaseRecover));
+    }
 }

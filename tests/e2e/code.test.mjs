@@ -1,4 +1,4 @@
-// The Code tab. tests/view/code.rs checks the listings against the simulator.
+// The Code tab. src/view/tests/view/code.rs checks the listings against the simulator.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";

@@ -1,4 +1,4 @@
-// Practice in the page. tests/view/practice.rs checks the questions against the simulator.
+// Practice in the page. src/view/tests/view/practice.rs checks the questions against the simulator.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";

@@ -1,4 +1,4 @@
-// Turning off an election rule. tests/core/rules.rs checks the runs and their explanations.
+// Turning off an election rule. src/view/tests/view/rules.rs checks the runs and their explanations.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";

@@ -1,5 +1,6 @@
 //! Clusters for tests.
 
+use monscope_core::input;
 use monscope_core::mon::{Span, Time};
 use monscope_core::scenario::{By, Scenario, Scripted};
 use monscope_core::sim::Action;
@@ -10,4 +11,12 @@ pub fn scenario(n: usize, seed: u64) -> Scenario {
     scenario.network.latency = (Span::from_ms(20), Span::from_ms(60));
     scenario.script.push(Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author });
     scenario
+}
+
+/// Parses a scenario that must be valid.
+pub fn read(document: &str) -> Scenario {
+    match input::read(document) {
+        Ok(scenario) => scenario,
+        Err(error) => panic!("{error}\n{document}"),
+    }
 }

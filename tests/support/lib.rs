@@ -10,5 +10,13 @@ pub mod dice;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod field;
 pub mod golden;
+pub mod random_faults;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod transcript;
+
+use std::path::{Path, PathBuf};
+
+/// Returns the location of a file, given its path from the root of the repository.
+pub fn repository_path(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
+}

@@ -35,7 +35,7 @@ pub struct Story {
 
 /// The story files, sorted by name.
 pub fn files() -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/stories");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../stories");
     let entries = std::fs::read_dir(folder).expect("the folder with the stories");
     let paths = entries.map(|entry| entry.expect("an entry").path());
     let mut files: Vec<_> = paths.filter(|path| path.extension().is_some_and(|extension| extension == "txt")).collect();

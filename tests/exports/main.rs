@@ -1,0 +1,8 @@
+//! Tests of exported images and animations, with the page's style sheet and the course.
+#![cfg(not(target_arch = "wasm32"))]
+
+mod animation;
+mod compared_exports;
+mod contrast;
+mod image;
+mod text_fit;
