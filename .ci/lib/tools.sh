@@ -76,7 +76,7 @@ ensure_tools() {
     npm_tool binaryen "$BINARYEN_VERSION" "provides wasm-opt"
   esbuild_ready ||
     npm_tool esbuild "$ESBUILD_VERSION" "minifies scripts and style sheets"
-  mdbook_ready || conda_tool mdbook "$MDBOOK_VERSION" ||
+  mdbook_ready ||
     cargo_tool mdbook "$MDBOOK_VERSION" "builds the manual" mdbook --no-default-features --features search
   sphinx_ready || sphinx
   cargo_about_ready ||
