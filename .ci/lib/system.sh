@@ -29,9 +29,12 @@ check_requirements() {
     require_version Node.js node "$NODE_OLDEST" "Install it from https://nodejs.org, then try again."
     have npm || die "npm is required. It comes with Node.js from https://nodejs.org."
   fi
-  if ! sphinx_ready && have python3; then
-    require_version Python python3 "$PYTHON_OLDEST" "Install it from https://www.python.org, then try again."
-  fi
+  if ! sphinx_ready && have python3; then check_python; fi
+}
+
+check_python() {
+  have micromamba || require_version Python python3 "$PYTHON_OLDEST" \
+    "Install it from https://www.python.org, or install micromamba so that setup can download it. Then try again."
 }
 
 check_rust() {

@@ -89,7 +89,7 @@ conda_tool() {
   have micromamba || return 1
   made=$(new_folder "$1")
   say "installing $1 $2 from conda-forge"
-  # The log has its own name, because Cargo is tried next.
+  # The log has its own name, because Cargo may be tried next.
   long "$1-conda" micromamba create --yes --no-rc --prefix "$made" --override-channels --channel conda-forge "$1=$2" ||
     return 1
   put_in_place "$made" "$MONSCOPE_CACHE/tools/$1-$2"
@@ -154,10 +154,17 @@ npm_tool() {
 # With the backend that builds our extension, so that the tests ask no network. Once moved, an environment's `python`
 # works as before; the commands beside it don't, and nobody calls them.
 sphinx() {
-  local made
+  local made python=python3
+  if ! has_version python3 "$PYTHON_OLDEST"; then
+    # apt may have installed this Python after the first check.
+    check_python
+    python=$MONSCOPE_CACHE/tools/python-$PYTHON_OLDEST/bin/python3
+    [ -x "$python" ] || conda_tool python "$PYTHON_OLDEST" ||
+      die "cannot download Python $PYTHON_OLDEST. Fix the error above, or install it from https://www.python.org."
+  fi
   made=$(new_folder sphinx)
   say "installing Sphinx $SPHINX_VERSION, mypy, ruff and lychee from PyPI (documentation and lint tools)"
-  long sphinx-venv python3 -m venv "$made" || die "cannot create a Python virtual environment. See the log above."
+  long sphinx-venv "$python" -m venv "$made" || die "cannot create a Python virtual environment. See the log above."
   long sphinx "$made/bin/python" -m pip install --disable-pip-version-check --requirement .ci/sphinx.txt ||
     die "cannot install the Python packages. See the log above."
   cp .ci/sphinx.txt "$made/packages.txt"

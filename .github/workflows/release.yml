@@ -24,6 +24,10 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
+      # Debian 12's Python is too old for Sphinx, so `.ci/setup` downloads a newer one with micromamba.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - run: make release try
         env:
           # Published files are built only with locked tools.

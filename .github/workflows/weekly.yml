@@ -27,6 +27,10 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
+      # Debian 12's Python is too old for Sphinx, so `.ci/setup` downloads a newer one with micromamba.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       # Debian 12's Hugo is too old for the example's layout. Once Hugo is installed, the tests require its site.
       - name: Install Hugo
         if: matrix.target == 'examples-all'

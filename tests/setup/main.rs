@@ -2,6 +2,7 @@
 #![cfg(unix)]
 
 mod machine;
+mod python;
 mod tools;
 
 use machine::Machine;
@@ -94,7 +95,7 @@ fn without_apt_all_missing_tools_are_named_before_any_download() {
     Machine::bare().with_rustup().assert_fails(".ci/setup test", &["a C compiler", "xcode-select --install"]);
     for machine in [Machine::macos(), Machine::linux("fedora")].map(Machine::with_rustup) {
         let machine = machine.with_tools("node npm");
-        machine.assert_fails(".ci/setup test-all", &["Python 3.10", "Google Chrome", "ChromeDriver"]);
+        machine.assert_fails(".ci/setup test-all", &["Python 3.13", "Google Chrome", "ChromeDriver"]);
         assert!(machine.calls("rustup").is_empty());
     }
 }
@@ -103,7 +104,7 @@ fn without_apt_all_missing_tools_are_named_before_any_download() {
 fn macos_uses_chrome_from_applications_and_needs_a_newer_python() {
     let chrome = "Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
     let machine = Machine::macos().with_rustup().with_tools(TEST_TOOLS).with_tools("chromedriver").with_program(chrome);
-    machine.assert_fails("PYTHON_VERSION=3.9.6 .ci/setup test-all", &["Python 3.10 or later", "found: Python 3.9.6"]);
+    machine.assert_fails("PYTHON_VERSION=3.9.6 .ci/setup test-all", &["Python 3.13 or later", "found: Python 3.9.6"]);
     machine.run(".ci/setup test-all");
     assert!(machine.run(". .ci/env && printf %s \"$CHROMIUM\"").ends_with(chrome));
 }
