@@ -33,15 +33,17 @@ def load_elements(app: Sphinx, _page: str, _template: str, context: dict[str, An
     """Loads only the elements that the page uses, including those in raw HTML."""
     if not page.is_page(app.builder):
         return
+    # A published folder is not on the reader's disk.
+    needs_loader = not app.config.monscope_url
     for tag, (script, wasm) in files.ELEMENTS.items():
         uses = re.findall(rf"<{tag}\b[^>]*", context.get("body", ""))
         if not uses:
             continue
         folder = page.assets_address(app.config)
-        # A published folder is not on the reader's disk.
-        if not app.config.monscope_url:
-            # Deferred scripts run in order, so it precedes the modules. Sphinx adds it only once.
+        if needs_loader:
+            # Deferred scripts run in order, so it precedes the modules. Sphinx 6.2 does not remove duplicates.
             app.add_js_file(folder + files.OFFLINE_LOADER, loading_method="defer")
+            needs_loader = False
         # Without `blocking`, the fallback picture would flash before the element is defined.
         app.add_js_file(folder + script, type="module", blocking="render")
         if all(re.search(r"""\sload=["']?click\b""", use) for use in uses):
