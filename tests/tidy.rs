@@ -347,6 +347,16 @@ fn the_versions_of_the_tools_agree() {
         read(".ci/sphinx.txt").contains(&format!("Sphinx=={}\n", version("SPHINX_VERSION"))),
         "wrong Sphinx version in .ci/sphinx.txt"
     );
+    let packages = read(".ci/sphinx-oldest.txt");
+    let oldest = packages.lines().find_map(|line| line.strip_prefix("Sphinx==")?.strip_suffix(".0"));
+    let oldest = oldest.expect(".ci/sphinx-oldest.txt pins the first release of a Sphinx series");
+    for (path, requirement) in [
+        ("www/sphinx/pyproject.toml", format!("\"sphinx >={oldest}\"")),
+        ("www/sphinx/README.md", format!("requires Sphinx {oldest} or")),
+        ("docs/sphinx.md", format!("requires Sphinx {oldest} or")),
+    ] {
+        assert!(read(path).contains(&requirement), "{path} should require Sphinx {oldest}, the oldest that is tested");
+    }
     assert!(
         read("Cargo.toml").contains(&format!("rust-version = \"{}\"", version("RUST_OLDEST"))),
         "wrong rust-version in Cargo.toml"

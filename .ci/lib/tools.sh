@@ -63,7 +63,11 @@ cargo_about_ready() {
 # The link to the system's Python breaks when that one goes; and the list of packages may have changed.
 sphinx_ready() {
   needs python || return 0
-  [ -x "$SPHINX_PYTHON" ] && cmp -s .ci/sphinx.txt "${SPHINX_PYTHON%/bin/python}/packages.txt"
+  [ -x "$SPHINX_PYTHON" ] && python_packages | cmp -s - "${SPHINX_PYTHON%/bin/python}/packages.txt"
+}
+
+python_packages() {
+  cat .ci/sphinx.txt .ci/sphinx-oldest.txt
 }
 
 ensure_tools() {
@@ -167,6 +171,8 @@ sphinx() {
   long sphinx-venv "$python" -m venv "$made" || die "cannot create a Python virtual environment. See the log above."
   long sphinx "$made/bin/python" -m pip install --disable-pip-version-check --requirement .ci/sphinx.txt ||
     die "cannot install the Python packages. See the log above."
-  cp .ci/sphinx.txt "$made/packages.txt"
+  long sphinx-oldest "$made/bin/python" -m pip install --disable-pip-version-check --no-deps --target "$made/oldest" \
+    --requirement .ci/sphinx-oldest.txt || die "cannot install the oldest supported Sphinx. See the log above."
+  python_packages >"$made/packages.txt"
   put_in_place "$made" "$MONSCOPE_CACHE/tools/sphinx-$SPHINX_VERSION"
 }

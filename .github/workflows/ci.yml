@@ -34,5 +34,5 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/monscope/tools
-          key: tools-${{ hashFiles('.ci/versions', '.ci/sphinx.txt') }}
+          key: tools-${{ hashFiles('.ci/versions', '.ci/sphinx*.txt') }}
       - run: .ci/run
