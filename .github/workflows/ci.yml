@@ -21,17 +21,17 @@ jobs:
       image: rust:1.100-bookworm
       options: --init --shm-size=2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       # Debian 12's Python is too old for Sphinx, so `.ci/setup` downloads a newer one with micromamba.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/monscope/tools
           key: tools-${{ hashFiles('.ci/versions', '.ci/sphinx*.txt') }}

@@ -20,13 +20,13 @@ jobs:
     timeout-minutes: 60
     container: rust:1.100-bookworm
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/monscope/tools
           key: pages-locked-tools-${{ hashFiles('.ci/versions') }}

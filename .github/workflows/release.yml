@@ -18,10 +18,10 @@ jobs:
       image: rust:1.100-bookworm
       options: --init --shm-size=2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       # Debian 12's Python is too old for Sphinx, so `.ci/setup` downloads a newer one with micromamba.
@@ -32,7 +32,7 @@ jobs:
         env:
           # Published files are built only with locked tools.
           MONSCOPE_LOCKED: "1"
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           # `cargo publish` cannot upload `.crate` files, so they are of no use as attachments.
@@ -49,7 +49,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes "$NOTES" release-*/*
