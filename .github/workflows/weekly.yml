@@ -57,8 +57,8 @@ jobs:
         include:
           - { os: ubuntu-latest, serve: make run, test: make test }
           - { os: macos-latest, serve: make run, test: make test }
-          - { os: windows-latest, trunk: pinned, serve: trunk serve, test: cargo test }
-          - { os: ubuntu-latest, trunk: newest, serve: trunk serve }
+          - { os: windows-latest, serve: trunk serve, test: cargo test }
+          - { os: ubuntu-latest, serve: trunk serve }
     defaults:
       run:
         shell: bash
@@ -70,12 +70,7 @@ jobs:
       - run: rustup update --no-self-update stable
       - if: matrix.test
         run: ${{ matrix.test }}
-      - if: ${{ !cancelled() && matrix.trunk == 'pinned' }}
-        run: |
-          . .ci/versions
-          rustup target add wasm32-unknown-unknown
-          cargo install --locked "trunk@$TRUNK_VERSION"
-      - if: matrix.trunk == 'newest'
+      - if: ${{ !cancelled() && matrix.serve == 'trunk serve' }}
         run: |
           rustup target add wasm32-unknown-unknown
           cargo install --locked trunk
