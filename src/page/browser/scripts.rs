@@ -87,7 +87,7 @@ pub(crate) async fn run_job(
     on_progress: impl Fn(Response) + 'static,
 ) -> Option<Response> {
     let services = SERVICES.with_borrow(Clone::clone)?;
-    let request = postcard::to_allocvec(&Request { lang: lang.tag().to_owned(), job }).ok()?;
+    let request = postcard::to_vec(&Request { lang: lang.tag().to_owned(), job }).ok()?;
     let progress_callback = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes: Vec<u8>| {
         if let Ok(progress) = postcard::from_bytes(&bytes) {
             on_progress(progress);

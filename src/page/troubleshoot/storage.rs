@@ -101,7 +101,7 @@ pub(super) fn clear() {
 
 /// Stores `value` as text, with one character per serialized byte. Returns whether it succeeded.
 fn write(key: &str, value: &impl Serialize) -> bool {
-    let Ok(bytes) = postcard::to_allocvec(value) else { return false };
+    let Ok(bytes) = postcard::to_vec(value) else { return false };
     let text: String = VERSION_PREFIX.chars().chain(bytes.into_iter().map(char::from)).collect();
     storage().is_some_and(|storage| storage.set_item(key, &text).is_ok())
 }

@@ -38,7 +38,7 @@ extern "C" {
 
 impl Host {
     fn report_progress(&self, progress: &Response) {
-        self.progress(postcard::to_allocvec(progress).unwrap_or_default());
+        self.progress(postcard::to_vec(progress).unwrap_or_default());
     }
 }
 
@@ -67,7 +67,7 @@ pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u
             experiments::find(&scenario, &spec, &host, lang).await.unwrap_or_else(Response::Failed)
         }
     };
-    Ok(postcard::to_allocvec(&response)?)
+    Ok(postcard::to_vec(&response)?)
 }
 
 const fn main() {}
