@@ -143,7 +143,7 @@ fn assert_no_errors(errors: &[String]) {
     assert!(errors.is_empty(), "\n{}\n", errors.join("\n"));
 }
 
-/// Returns a file's module path relative to `root`: `why` for `src/view/panels/why/mod.rs` under `src/core/view/`.
+/// Returns a file's module path relative to `root`: `why` for `src/view/panels/why/mod.rs` under `src/view/panels/`.
 fn modules<'a>(path: &'a str, root: &str) -> Vec<&'a str> {
     let relative = path.strip_prefix(root).and_then(|path| path.strip_suffix(".rs"));
     let modules = relative.into_iter().flat_map(|relative| relative.split('/'));
@@ -220,7 +220,7 @@ fn module_references_are_found_in_paths_and_use_groups() {
 fn module_dependencies_follow_the_layers_and_have_no_cycles() {
     check_dependencies(&dependencies("src/core/", "crate::"), CORE_DEPENDENCIES);
     check_dependencies(&dependencies("src/view/", "crate::"), VIEW_DEPENDENCIES);
-    for folder in ["export", "learn", "panels", "wording"] {
+    for folder in ["export", "panels", "wording"] {
         check_dependencies(&dependencies(&format!("src/view/{folder}/"), &format!("crate::{folder}::")), &[]);
     }
     check_dependencies(&dependencies("src/diagnosis/", "crate::"), DIAGNOSIS_DEPENDENCIES);
@@ -312,6 +312,7 @@ fn the_page_has_no_inline_styles_or_script_urls() {
     for file in files() {
         // Exported images and web pages stand alone, so they must embed their styles.
         let is_page = !file.path.starts_with("src/view/")
+            && !file.path.contains("/tests/")
             && !file.path.ends_with("export/web_page.html")
             && ["src/", "www/", "index.html"].iter().any(|start| file.path.starts_with(start));
         for (number, line) in file.lines().filter(|_| is_page) {

@@ -212,8 +212,9 @@ impl SettingsForm<'_> {
         let Some(error) = self.draft.settings.error(setting) else {
             return Html::default();
         };
+        let message = describe_setting_error(&error, self.lang);
         html! {
-            <p class="bad" id={id(setting, "wrong")}>{ describe_setting_error(&error, self.lang) }{ self.fix_buttons(&error) }</p>
+            <p class="bad" id={id(setting, "wrong")}>{ message }{ self.fix_buttons(&error) }</p>
         }
     }
 
