@@ -29,8 +29,8 @@ quick_wasm := --profile wasm-quick --target wasm32-unknown-unknown --features we
 cargo_test := cargo test --locked --no-default-features
 native_benches := --bench core --bench calls --bench logs --bench scaling --bench sweep
 # Unlike the profile test-fast, this reuses the dependencies that `cargo test` has built.
-optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monscope-core-tests \
-	monscope-test-support monscope-mon-test-support)
+optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monscope-test-support \
+	monscope-mon-test-support)
 
 # The end-to-end tests that catch the most bugs. `make test-page-long` runs the rest.
 quick_page := $(patsubst %,./%.test.mjs,address cluster code compare drafts editor episodes figure figure-steps \
@@ -71,7 +71,7 @@ test-long: bench-smoke test-exhaustive
 
 test-exhaustive:
 	$(env) $(cargo_test) --lib -- --ignored
-	$(env) $(cargo_test) $(optimised_tests) --test core --test exhaustive -- --ignored --skip find_a_branch
+	$(env) $(cargo_test) $(optimised_tests) --test core --test view --test exhaustive -- --ignored --skip find_a_branch
 
 setup: setup-all
 
@@ -166,7 +166,7 @@ lint-installer:
 
 doc:
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --profile wasm-quick --no-deps --lib \
-		--package monscope-mon --package monscope-core --package monscope-diagnosis $(wasm)
+		$(patsubst %,--package monscope-%,mon sim core view diagnosis) $(wasm)
 
 test-wasm:
 	$(env) cargo test --locked $(quick_wasm) --test web

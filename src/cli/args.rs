@@ -10,7 +10,9 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand, ValueHint};
 use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
-use crate::{check, find, input, lab, output, picture, run, site, sweep, values, why};
+#[cfg(not(feature = "skip-tools"))]
+use crate::{check, lab, why};
+use crate::{find, input, output, picture, run, site, sweep, values};
 
 const STYLES: Styles = Styles::styled().header(output::SUCCESS).usage(output::SUCCESS).literal(output::LITERAL);
 
@@ -54,6 +56,7 @@ pub(crate) struct GlobalArgs {
 #[derive(Subcommand)]
 pub(crate) enum Command {
     /// Explain why monitors are out of quorum, and what to check next
+    #[cfg(not(feature = "skip-tools"))]
     Why(why::Args),
     /// Simulate a scenario, or analyze monitor logs
     Run(run::Args),
@@ -62,6 +65,7 @@ pub(crate) enum Command {
     /// Search for faults that make a condition true
     Find(find::Args),
     /// Run a scenario on real Ceph monitors, and compare them with the simulation
+    #[cfg(not(feature = "skip-tools"))]
     Lab(lab::Args),
     /// Draw a scenario as an SVG image, an animation or slides
     Picture(picture::Args),
@@ -85,6 +89,7 @@ pub(crate) enum Command {
         sphinx: bool,
     },
     /// Test the figures in a built site, and the links that control them
+    #[cfg(not(feature = "skip-tools"))]
     Check(check::Args),
     /// Print a shell completion script
     #[command(after_help = "Examples:

@@ -1,14 +1,17 @@
 //! The `monscope` command line. The executable supplies the page as a [`Site`] and calls [`main`].
 
 #![cfg_attr(not(target_os = "linux"), allow(dead_code, reason = "some helpers are used only by `lab`"))]
+#![cfg_attr(feature = "skip-tools", allow(dead_code, unused_imports, reason = "some helpers serve only the tools"))]
 
 mod args;
+#[cfg(not(feature = "skip-tools"))]
 mod check;
 mod completions;
 mod error;
 mod evidence;
 mod find;
 mod input;
+#[cfg(not(feature = "skip-tools"))]
 #[cfg_attr(not(target_os = "linux"), path = "lab/unsupported.rs")]
 mod lab;
 mod list;
@@ -23,6 +26,7 @@ mod run;
 mod site;
 mod sweep;
 mod values;
+#[cfg(not(feature = "skip-tools"))]
 mod why;
 mod workers;
 
@@ -58,12 +62,15 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
 
     let lang = cli.global.lang.unwrap_or_default();
     match subcommand {
+        #[cfg(not(feature = "skip-tools"))]
         Command::Why(args) => return why::execute(&args, lang),
         Command::Run(args) => return run::execute(&args, lang),
         Command::Sweep(args) => return sweep::execute(&args, lang),
         Command::Find(args) => return find::execute(&args, lang),
+        #[cfg(not(feature = "skip-tools"))]
         Command::Lab(args) => return lab::execute(&args, site, cli.global.lang),
         Command::Picture(args) => return picture::execute(&args, lang),
+        #[cfg(not(feature = "skip-tools"))]
         Command::Check(args) => return check::execute(&args, lang),
         Command::List => list::execute(lang)?,
         Command::Embed { folder, figures, sphinx: false } => site::embed::execute(&folder, site, figures)?,
@@ -75,15 +82,10 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
 }
 
 const fn supports_lang(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::Why(_)
-            | Command::Run(_)
-            | Command::Sweep(_)
-            | Command::Find(_)
-            | Command::Picture(_)
-            | Command::Check(_)
-            | Command::List
-            | Command::Lab(lab::Args { open: true, .. })
-    )
+    match command {
+        #[cfg(not(feature = "skip-tools"))]
+        Command::Why(_) | Command::Check(_) | Command::Lab(lab::Args { open: true, .. }) => true,
+        Command::Run(_) | Command::Sweep(_) | Command::Find(_) | Command::Picture(_) | Command::List => true,
+        _ => false,
+    }
 }

@@ -22,7 +22,7 @@ pub(crate) const PAGE_DEPENDENCIES: [&str; 5] = ["mon", "sim", "core", "view", "
 const IS_QUICK_BUILD: bool = cfg!(feature = "quick-page");
 
 /// The Cargo profile for the wasm build. Both choices are defined in the page's manifest.
-const PROFILE: &str = if IS_QUICK_BUILD { "wasm-quick" } else { "wasm-release" };
+const PROFILE: &str = if IS_QUICK_BUILD { "quick" } else { "wasm-release" };
 
 const BINARIES: [&str; 3] = ["monscope-page", "monscope-figure-app", "monscope-files"];
 
