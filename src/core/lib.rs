@@ -2,7 +2,7 @@
 //!
 //! Parse a [`Scenario`], run it with a [`Player`], inject faults as [`Action`]s and read the result from a
 //! [`Snapshot`]. The simulator uses virtual time and a seeded random generator, and does no I/O, so the same scenario
-//! always gives the same run.
+//! always gives the same run. The monitor itself is in the crate `monscope-mon`, and the network in `monscope-sim`.
 //!
 //! The items documented here are the supported API. A release can add variants and fields to them. Other public items
 //! are hidden: they exist for monscope's page, CLI and tests, and can change in any release.

@@ -183,7 +183,7 @@ fn the_committed_leader_dies_animation_is_up_to_date() {
         std::fs::write(&path, &rendered).expect("a writable file");
     }
     let committed = std::fs::read_to_string(path).unwrap_or_default();
-    assert!(committed == rendered, "`UPDATE=1 cargo test --test view animation` writes docs/leader-dies.svg");
+    assert!(committed == rendered, "`UPDATE=1 cargo test --test exports animation` writes docs/leader-dies.svg");
 }
 
 #[test]

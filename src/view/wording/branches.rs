@@ -2,7 +2,7 @@
 //!
 //! The catalog maps each branch ID to a sentence about the monitor that takes the branch. The keys `ID.test`,
 //! `ID.effect`, `ID.story` and `ID.heading` are optional; see [`Entry`]. Tests and effects are in the first person
-//! (`mine`, `my rank`). Placeholders use the value names from `mon::branches`, and `view::why` fills them in.
+//! (`mine`, `my rank`). Placeholders use the value names from `mon::branches`, and `panels::why` fills them in.
 
 use monscope_core::mon::Branch;
 use monscope_core::text::Lang;
