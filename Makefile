@@ -162,7 +162,8 @@ lint-collection-scripts:
 	.ci/lint-collection-scripts
 
 lint-installer:
-	$(env) cargo clippy --locked --no-deps --package monscope --features skip-page -- -D warnings
+	$(env) cargo clippy --locked --no-deps --package monscope --package monscope-cli \
+		--features monscope/skip-page,monscope/quick-page -- -D warnings
 
 doc:
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --profile wasm-quick --no-deps --lib \

@@ -269,7 +269,7 @@ pub struct Trace {
     /// The number of events that occurred before the first one in `events`.
     pub window_offset: u32,
     events: Vec<Event>,
-    /// The key events ([`Event::is_key_event`]) of the whole run in order, including those inside the window.
+    /// The key events (`Event::is_key_event`) of the whole run in order, including those inside the window.
     pub marks: Vec<Event>,
     /// The highest event id recorded and not truncated, or 0 if there is none.
     pub last_id: u32,

@@ -1,7 +1,7 @@
 //! Packs the site's scripts, wasm and texts into classic scripts, which browsers load from disk.
 //!
 //! A pack is only data: each file is deflated and encoded in Base64. `www/element/monscope-offline.js` reads it.
-//! The course is in neither pack, because users edit it. The CLI and the page pack it with the core's `pack_course`.
+//! The course is in neither pack, because users edit it. The CLI and the page pack it with `pack_course`.
 
 use std::path::Path;
 

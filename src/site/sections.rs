@@ -1,6 +1,6 @@
 //! Converts the chapters that the page shows to `sections.LANG.txt`, so that the page needs no Markdown parser.
 //!
-//! Each line is a tag, a space and text. The core's `Section::parse_chapter` reads them.
+//! Each line is a tag, a space and text. `Section::parse_chapter` in `monscope-view` reads them.
 
 use std::fmt::Write;
 use std::mem::take;

@@ -283,9 +283,9 @@ fn check_cargo_command(location: &str, words: &[&str]) {
     };
     for (option, folder) in [("--example", "examples"), ("--test", "tests"), ("--bench", "benches")] {
         let Some(name) = value_of(option) else { continue };
-        let targets = [format!("{folder}/{name}"), format!("src/mon/{folder}/{name}")];
-        let mut files =
-            targets.iter().flat_map(|target| [".rs", "/main.rs", "/suite.rs"].map(|end| format!("{target}{end}")));
+        let packages = ["", "src/mon/", "src/core/", "src/view/", "src/diagnosis/", "src/cli/"];
+        let targets = packages.map(|package| format!("{package}{folder}/{name}"));
+        let mut files = targets.iter().flat_map(|target| [".rs", "/main.rs"].map(|end| format!("{target}{end}")));
         let file = files.find(|file| exists(file)).unwrap_or_else(|| panic!("{location}: no target named {name}"));
         let text = read_file(&file);
         let example_args = words.iter().skip_while(|word| **word != "--").skip(1);

@@ -1,4 +1,4 @@
-//! The formats in the browser's storage that the core parses: drafts, course progress and Practice bookmarks.
+//! The formats in the browser's storage that Rust parses: drafts, course progress and Practice bookmarks.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;

@@ -32,7 +32,7 @@ export async function fetchText(url) {
   return text;
 }
 
-/** As in src/core/text/logs.rs, which is not available before the wasm has loaded. */
+/** As in src/diagnosis/phrase/logs.rs, which is not available before the wasm has loaded. */
 const DECODING_ERRORS = {
   DecodeInvalid: "line {line} is not valid UTF-8; save the file as UTF-8",
   DecodeZeroByte: "line {line} has a zero byte, as in UTF-16 without a byte order mark; save the file as UTF-8",

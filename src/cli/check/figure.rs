@@ -1,4 +1,4 @@
-//! Passes one figure and its links to the core.
+//! Passes one figure and its links to `monscope-view`.
 
 use encoding_rs::UTF_8;
 use monscope_core::input;
@@ -117,7 +117,7 @@ pub(super) fn to_problem(Finding { link, kind, error }: Finding, lang: Lang) -> 
     }
 }
 
-/// Finds the mistakes that are in the HTML, which the core does not see.
+/// Finds the mistakes that are in the HTML, which `monscope-view` does not see.
 fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Problem> {
     let options = if figure.is_mon_figure() { FIGURE_BLOCK.options } else { SCOPE_BLOCK.options };
     let known: Vec<&str> = options.split(' ').chain(["scenario", "src"]).collect();

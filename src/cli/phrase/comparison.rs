@@ -1,4 +1,4 @@
-//! Text for comparing two runs side by side.
+//! The CLI's summary of a comparison.
 
 monscope_core::phrases! {
     CompareCliRow = "{run}: active leader: {leader}; since the first quorum, elections: {n}, \

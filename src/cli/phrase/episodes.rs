@@ -1,4 +1,4 @@
-//! The text of episodes: faults in force, steps, captions and conclusions.
+//! A scenario's note in the printed episodes.
 
 monscope_core::phrases! {
     EpisodeNote = "Note: {text}",

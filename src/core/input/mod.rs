@@ -10,6 +10,8 @@ pub mod scenario_text;
 pub mod source_errors;
 pub mod timestamp;
 
-pub use document::{Document, FILE_MAX, mask_secret_keys, parse_document, read, read_object};
-pub use document::{parse_scenario_only, statements_beside_status};
+pub use document::{
+    Document, FILE_MAX, mask_secret_keys, parse_document, parse_scenario_only, read, read_object,
+    statements_beside_status,
+};
 pub use scenario_text::is_lone_sentence;

@@ -25,14 +25,12 @@ mod tests;
 
 use std::collections::BTreeMap;
 
-pub use answers::with_letter;
-pub use answers::{AnswerLabel, AnswerReport, Verdict, answer_labels};
+pub use answers::{AnswerLabel, AnswerReport, Verdict, answer_labels, with_letter};
 pub use bookmark::adapt_bookmark;
 pub(crate) use choice::answer_texts;
 pub use course::{LessonPath, lesson_names, pack_course};
 pub use goal_verdict::GoalVerdict;
-pub use hand_in::MAX_GOAL_STEPS;
-pub use hand_in::{HandIn, goal_time, make_actions_ordinary};
+pub use hand_in::{HandIn, MAX_GOAL_STEPS, goal_time, make_actions_ordinary};
 pub use progress::Progress;
 pub use steps::Step;
 pub use task::TaskStatus;

@@ -20,7 +20,7 @@ named! {
     }
 }
 
-/// Constraints on the actions with which the learner may solve a task. The strings are [`Action::name`] values.
+/// Constraints on the actions with which the learner may solve a task. The strings are `action_name` values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TaskRules {
     pub(crate) forbid: Vec<&'static str>,
@@ -125,7 +125,7 @@ impl Scenario {
         self.questions.get(question_index).is_some_and(Question::is_task)
     }
 
-    /// Whether a task allows the action with this [`Action::name`].
+    /// Whether a task allows the action with this `action_name`.
     pub fn task_allows(&self, question_index: usize, action_name: &str) -> bool {
         self.questions.get(question_index).is_some_and(|question| question.rules.allows(action_name))
     }

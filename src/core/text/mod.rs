@@ -60,14 +60,11 @@ pub use catalog::parse_catalog;
 pub use duration::rounded_seconds;
 pub use hash::stable_hash;
 pub use lang::{ENGLISH_BRANCHES, Lang, install_embedded_catalogs};
-pub use number::{decimal, tenths, thousandths};
-pub use number::{hundredths, push_decimal, push_fixed};
-pub use styled::fill_by;
-pub use styled::{Line, Role, Run, Tone};
+pub use number::{decimal, hundredths, push_decimal, push_fixed, tenths, thousandths};
+pub use styled::{Line, Role, Run, Tone, fill_by};
 pub use template::{Arg, LocalizedText};
 pub(crate) use template::{TemplatePiece, parse_template};
-pub use xml::escape_xml;
-pub use xml::{escape_markup, escape_text};
+pub use xml::{escape_markup, escape_text, escape_xml};
 
 /// A translatable template, in which `{name}` is a placeholder. An unmatched `}` is literal text, but `{` always starts
 /// a placeholder.

@@ -1,4 +1,4 @@
-//! Text about clock skew: the clock action, lease expiry and the leader's time checks.
+//! A report's references to stories.
 
 monscope_core::phrases! {
     ReportSeeAlso = "see also",

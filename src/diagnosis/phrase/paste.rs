@@ -1,4 +1,4 @@
-//! Messages about pasted or opened input: why it cannot be read, and what was assumed or ignored.
+//! Messages about files that are not text, and a note on the imported leader.
 
 monscope_core::phrases! {
     // Files that are not text.

@@ -21,7 +21,7 @@ pub(crate) fn fill_while_printing(
     ])
 }
 
-/// Returns the markup of an image that scales to the width of the paper. The core escapes the text in `shapes`.
+/// Returns the markup of an image that scales to the width of the paper. `monscope-view` escapes the text in `shapes`.
 pub(crate) fn scalable_svg(class: &str, shapes: &[Shape], (width, height): (f32, f32)) -> String {
     let shapes: String = shapes.iter().map(element).collect();
     format!(r#"<svg class="{class}" viewBox="0 0 {} {}">{shapes}</svg>"#, tenths(width), tenths(height))

@@ -1,4 +1,4 @@
-//! Connects the core's storage to the browser's.
+//! Connects `monscope_view::storage` to the browser's.
 
 use std::cell::RefCell;
 use std::ops::Deref;

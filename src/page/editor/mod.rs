@@ -1,4 +1,4 @@
-//! The Scenario panel, a text editor for scenarios. Its logic is in `state/editor` and the core's `editor` module.
+//! The Scenario panel, a text editor for scenarios. Its logic is in `state/editor` and `monscope_view::editor`.
 
 mod checks;
 mod field;

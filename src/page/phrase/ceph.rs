@@ -1,4 +1,4 @@
-//! Messages about imported Ceph output, and labels for simulated Ceph output.
+//! Labels for simulated Ceph output.
 
 monscope_core::phrases! {
     // The output of a simulated monitor.

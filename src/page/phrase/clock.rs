@@ -1,4 +1,4 @@
-//! Text about clock skew: the clock action, lease expiry and the leader's time checks.
+//! Links from a finding to a story or lesson.
 
 monscope_core::phrases! {
     CaseWatchStory = "Watch the story",

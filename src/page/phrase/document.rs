@@ -1,4 +1,4 @@
-//! Errors and warnings about scenario documents and links. Text in backticks is syntax, and is not translated.
+//! Errors in calls to the JavaScript API.
 
 monscope_core::phrases! {
     // API calls.

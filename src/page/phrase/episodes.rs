@@ -1,4 +1,4 @@
-//! The text of episodes: faults in force, steps, captions and conclusions.
+//! The labels and controls of episodes.
 
 monscope_core::phrases! {
     EpisodesLabel = "Episodes",

@@ -1,4 +1,4 @@
-//! Comparisons, sweeps and searches: their errors and results.
+//! Notes on the results of sweeps and searches.
 
 monscope_core::phrases! {
     SweepEndsEarly = "Some or all runs end before the scenario's last action, which each run delays by a random \

@@ -1,4 +1,4 @@
-//! Text for `<mon-figure>`: its controls, its error messages, and the parts of the page that offer figures.
+//! The controls of `<mon-figure>`, and the choices of what to embed.
 
 monscope_core::phrases! {
     FigureLabel = "Ceph monitor election",

@@ -1,4 +1,4 @@
-//! The text of the `hide` statement, and the wordings that avoid a hidden term.
+//! The editor's help for the `hide` statement.
 
 monscope_core::phrases! {
     EditorHelpHide = "leaves out details that the notes have not explained yet",

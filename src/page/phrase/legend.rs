@@ -1,4 +1,4 @@
-//! The labels of the legend in Help.
+//! The legend's note about epochs.
 
 monscope_core::phrases! {
     LegendEpoch = "The number beside a message is its election epoch.",

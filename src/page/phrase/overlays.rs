@@ -1,4 +1,4 @@
-//! The text of the stage overlays and of a partition.
+//! The menu of overlays, and the button that heals a partition.
 
 monscope_core::phrases! {
     OverlayMenu = "Overlays",

@@ -1,4 +1,4 @@
-//! The names of phases, the headlines of an election, and their controls.
+//! The controls of the phase bar.
 
 monscope_core::phrases! {
     PhasesLabel = "Phases",

@@ -1,8 +1,6 @@
-//! Text that describes a run: monitor labels, the verdict, the timeline, the log, and the Why, Inspect and What if
-//! panels.
+//! The labels and controls of the timeline, and of the Why, Inspect and What if panels.
 
 monscope_core::phrases! {
-    // Names of states.
     StateLeader = "leader",
 
     // The timeline.

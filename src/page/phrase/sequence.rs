@@ -1,4 +1,4 @@
-//! The sequence diagram: its labels, legend and text alternative.
+//! The labels of the Sequence panel.
 
 monscope_core::phrases! {
     SequenceTitle = "Sequence",

@@ -52,7 +52,7 @@ impl Drawing {
 
 fn render_svg(shapes: &[Shape], view_box: &str) -> Html {
     let shapes: String = shapes.iter().map(element).collect();
-    // Unchecked HTML is safe here, because the core escapes all text.
+    // Unchecked HTML is safe here, because `monscope-view` escapes all text.
     Html::from_html_unchecked(format!(r#"<svg viewBox="{view_box}" aria-hidden="true">{shapes}</svg>"#).into())
 }
 

@@ -41,7 +41,7 @@ impl ShapeGroup {
                 continue;
             }
             let Some(old_element) = children.item(index as u32) else {
-                // Cannot fail, because the core generates valid SVG.
+                // Cannot fail, because `monscope-view` generates valid SVG.
                 let _ = self.group.insert_adjacent_html("beforeend", &element(shape));
                 continue;
             };

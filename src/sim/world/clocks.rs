@@ -8,7 +8,7 @@ use monscope_mon::{ClockOffset, LeaseState, MonId, Options, Span, State, Time};
 
 use crate::{Event, EventId, EventKind, Payload, Task, Trace, World};
 
-// A time check stores one bit per monitor in `Event::index`, so all monitors must fit in a `u32`.
+// A time check stores one bit per monitor in `Payload::SkewMask`, so all monitors must fit in a `u32`.
 const _: () = assert!(MONITORS_MAX <= u32::BITS as usize);
 
 /// A peon's clock skew, as listed in the `MON_CLOCK_SKEW` warning.

@@ -1,4 +1,4 @@
-//! Text about clock skew: the clock action, lease expiry and the leader's time checks.
+//! Clock offsets, lease expiry and the leader's time checks.
 
 monscope_core::phrases! {
     ClockAhead = "{span} ahead",

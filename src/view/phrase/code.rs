@@ -1,4 +1,4 @@
-//! The Code tab, and figures that show code.
+//! The reasons for a decision, and a monitor's status in the Code tab.
 
 monscope_core::phrases! {
     CodeNotParticipating = "{mon} would start an election now, but after “quorum exit” it is not participating, so it \

@@ -1,4 +1,4 @@
-//! Errors and warnings about scenario documents and links. Text in backticks is syntax, and is not translated.
+//! Errors and warnings about links.
 
 monscope_core::phrases! {
     // Links, and the page's options.

@@ -1,4 +1,4 @@
-//! Text for the scenario editor.
+//! The editor's errors and notices.
 
 monscope_core::phrases! {
     EditorSkipsLine = "The run skips line {lines}.",

@@ -1,4 +1,4 @@
-//! Text for `<mon-figure>`: its controls, its error messages, and the parts of the page that offer figures.
+//! Error messages for `<mon-figure>` and its links.
 
 monscope_core::phrases! {
     FigureView = "a view",

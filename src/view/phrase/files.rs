@@ -1,4 +1,4 @@
-//! Text for opening and exporting documents, and for long-running operations.
+//! Notices that an export is incomplete.
 
 monscope_core::phrases! {
     // Export.

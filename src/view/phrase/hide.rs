@@ -1,4 +1,4 @@
-//! The text of the `hide` statement, and the wordings that avoid a hidden term.
+//! The wordings that avoid a hidden term.
 
 monscope_core::phrases! {
     PlainLeads = "mon.{mon} leads",

@@ -1,4 +1,4 @@
-//! Text for stories, lessons and the course.
+//! The result of a solved task.
 
 monscope_core::phrases! {
     TaskReached = "The goal was reached {span} after {action}.",

@@ -1,4 +1,4 @@
-//! The page's navigation, controls, menus, dialogs and help.
+//! The names of modes, menus, log filters, sharing notices and errors in settings.
 
 monscope_core::phrases! {
     PageYourCluster = "Your cluster",

@@ -1,4 +1,4 @@
-//! The names of phases, the headlines of an election, and their controls.
+//! The headlines of an election.
 
 monscope_core::phrases! {
     HeadlineElection = "Election in {=tone}epoch {epoch}{/}",

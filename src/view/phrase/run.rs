@@ -1,5 +1,4 @@
-//! Text that describes a run: monitor labels, the verdict, the timeline, the log, and the Why, Inspect and What if
-//! panels.
+//! Monitor labels, the verdict, the timeline, the log, and the Why and Inspect panels.
 
 monscope_core::phrases! {
     // Names of message kinds, states and timers.

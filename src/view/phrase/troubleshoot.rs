@@ -1,4 +1,4 @@
-//! Text for the Troubleshoot page.
+//! The names of symptoms.
 
 monscope_core::phrases! {
     // The start screen.

@@ -2,16 +2,21 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 
-function readCatalog(folder, extension, pattern) {
-  const url = new URL(`../../../src/core/text/${folder}`, import.meta.url);
-  const files = readdirSync(url).filter((name) => name.endsWith(extension));
-  const text = files.map((name) => readFileSync(new URL(name, url), "utf8")).join("\n");
+const PHRASE_FOLDERS = ["core/text/phrase", "view/phrase", "diagnosis/phrase", "page/phrase"];
+
+function readFolder(folder) {
+  const url = new URL(`../../../src/${folder}/`, import.meta.url);
+  return readdirSync(url).map((name) => readFileSync(new URL(name, url), "utf8"));
+}
+
+function readCatalog(folders, pattern) {
+  const text = folders.flatMap(readFolder).join("\n");
   return new Map([...text.matchAll(pattern)].map(([, id, template]) => [id, template]));
 }
 
 const CATALOGS = {
-  en: readCatalog("", ".rs", /^ {4}(\w+) = "(.*)",$/gm),
-  zh: readCatalog("locales/zh/", ".txt", /^(\w+) = (.*)$/gm),
+  en: readCatalog(PHRASE_FOLDERS, /^ {4}(\w+) = "(.*)",$/gm),
+  zh: readCatalog(["core/text/locales/zh"], /^(\w+) = (.*)$/gm),
 };
 
 /** Returns a pattern for the whole phrase. A placeholder without a value matches any text. */

@@ -1,4 +1,4 @@
-//! Messages about imported Ceph output, and labels for simulated Ceph output.
+//! Errors and notes about imported Ceph output.
 
 crate::phrases! {
     // Import errors.

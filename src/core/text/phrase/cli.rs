@@ -1,4 +1,4 @@
-//! Command-line messages.
+//! Messages about failed and skipped expectations.
 
 crate::phrases! {
     CliExpectFailed = "expectation failed: `{expect}`",

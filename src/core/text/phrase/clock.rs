@@ -1,4 +1,4 @@
-//! Text about clock skew: the clock action, lease expiry and the leader's time checks.
+//! The clock action, and errors in clock offsets and lease states.
 
 crate::phrases! {
     DocOffsetSuch = "a clock offset such as `+8s`, `-200ms` or `0s`",

@@ -1,4 +1,4 @@
-//! Text for comparing two runs side by side.
+//! Errors and warnings about comparisons and `compare real` lines.
 
 crate::phrases! {
     CompareOnlyInOne = "mon.{mon} exists in only one run, and a fault must apply to both",

@@ -1,4 +1,4 @@
-//! The text of episodes: faults in force, steps, captions and conclusions.
+//! The reasons why a monitor refuses a command.
 
 crate::phrases! {
     ReactionWithDetails = "{step} {details}",

@@ -1,4 +1,4 @@
-//! The page's forms and results for sweeps and searches.
+//! The questions that What if asks.
 
 crate::phrases! {
     AskLeaderCrash = "What if the leader crashes?",

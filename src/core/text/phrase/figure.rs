@@ -1,4 +1,4 @@
-//! Text for `<mon-figure>`: its controls, its error messages, and the parts of the page that offer figures.
+//! The results of checking a claim about a run.
 
 crate::phrases! {
     ClaimFalse = "`{claim}` is false: at {time}, {actual}",

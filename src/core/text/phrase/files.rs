@@ -1,4 +1,4 @@
-//! Text for opening and exporting documents, and for long-running operations.
+//! The groups of built-in scenarios, and errors in exported web pages.
 
 crate::phrases! {
     // The list of scenarios.

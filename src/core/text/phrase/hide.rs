@@ -1,4 +1,4 @@
-//! The text of the `hide` statement, and the wordings that avoid a hidden term.
+//! Errors in the `hide` statement.
 
 crate::phrases! {
     DocConcept = "a detail to hide",

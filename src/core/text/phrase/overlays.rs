@@ -1,4 +1,4 @@
-//! The text of the stage overlays and of a partition.
+//! Errors in a scenario's overlays and replays.
 
 crate::phrases! {
     DocOverlay = "an overlay",

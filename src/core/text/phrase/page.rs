@@ -1,4 +1,4 @@
-//! The page's navigation, controls, menus, dialogs and help.
+//! The names of actions in tools, menus and undo, and the topics of Learn.
 
 crate::phrases! {
     // This language's tag, for the HTML `lang` attribute.

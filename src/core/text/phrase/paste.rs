@@ -7,7 +7,6 @@ crate::phrases! {
     GivenEach = "run `ceph daemon mon.X mon_status` on each monitor's host, and paste all the output together",
     GivenThen = "{what}; {instead}",
 
-    // Files that are not text.
     GivenLong = "this file exceeds the size limit of 64 MB",
 
     // Ceph output that is incomplete or malformed.

@@ -1,4 +1,4 @@
-//! The names of phases, the headlines of an election, and their controls.
+//! The names of phases.
 
 crate::phrases! {
     PhaseQuorum = "Quorum",

@@ -1,4 +1,4 @@
-//! Practice, in which the learner plays a monitor.
+//! The title and summary of Practice.
 
 crate::phrases! {
     PracticeTitle = "Practice",

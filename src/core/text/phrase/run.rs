@@ -1,5 +1,4 @@
-//! Text that describes a run: monitor labels, the verdict, the timeline, the log, and the Why, Inspect and What if
-//! panels.
+//! Lists, units, actions as clauses, breakpoint errors and invariant violations.
 
 crate::phrases! {
     // Numbers, lists and units.
@@ -8,7 +7,7 @@ crate::phrases! {
     Seconds = "{n} s",
     Millis = "{n} ms",
 
-    // The verdict.
+    // Caveats about the simulated release.
     SimulatedRelease = "Simulated release: {release}.",
     CaveatConnectivity = "Before Ceph 18.2.8 and 19.2.4, real monitors may elect a different leader.",
 

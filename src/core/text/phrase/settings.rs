@@ -1,4 +1,4 @@
-//! The name and one-line description of each setting. Ceph's options keep their own names.
+//! The empty phrase.
 
 crate::phrases! {
     SetNothing = "",

@@ -24,7 +24,7 @@ fn player_at(slug: &str, ms: u64) -> Player {
 pub(super) fn current_episode(player: &Player) -> EpisodeText {
     let mut episodes = Episodes::default();
     episodes.complete(player, 0);
-    EpisodeText::new(&episodes.current(player).expect("anepisode"), player, Lang::En)
+    EpisodeText::new(&episodes.current(player).expect("an episode"), player, Lang::En)
 }
 
 #[test]

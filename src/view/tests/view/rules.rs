@@ -61,7 +61,7 @@ fn sweep(text: &str, rule: &str) -> [Tally; 2] {
 
 /// Returns all steps and the conclusion of the last episode.
 fn explanation(player: &Player) -> (String, String) {
-    let text = EpisodeText::new(&analyze_episodes(player).current(player).expect("anepisode"), player, Lang::En);
+    let text = EpisodeText::new(&analyze_episodes(player).current(player).expect("an episode"), player, Lang::En);
     (text.steps.iter().map(|step| step.text.text() + "\n").collect(), text.conclusion.expect("a conclusion").text())
 }
 

@@ -20,6 +20,7 @@ impl Scenario {
     }
 
     /// Like [`Self::to_text`], but refers to monitors by name, as the page does.
+    #[doc(hidden)]
     pub fn to_text_with_names(&self) -> String {
         self.unsolved_line() + &text::print(value::encode_scenario(&Names::by_name(self)).fields(), self)
     }
@@ -48,12 +49,12 @@ impl Scenario {
     }
 
     /// Formats an action as a line of the text format, such as `at 12s kill 0`.
-    #[doc(hidden)]
     pub(crate) fn action_line(&self, at: Time, action: &Action) -> String {
         format!("at {} {}", format_duration(at.as_micros()), self.action_text(action))
     }
 
     /// Like [`Self::action_line`], but refers to monitors by name.
+    #[doc(hidden)]
     pub fn action_line_with_names(&self, at: Time, action: &Action) -> String {
         text::format_statement("at", &actions::to_timed_fields("at_ms", at, action, &Names::by_name(self)))
     }

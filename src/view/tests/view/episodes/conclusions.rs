@@ -120,7 +120,7 @@ pub(super) fn examples() -> impl Iterator<Item = (String, &'static str)> {
 
 fn last_conclusion(script: &str) -> String {
     let player = play_until(script, 200);
-    EpisodeText::new(&analyze_episodes(&player).current(&player).expect("anepisode"), &player, Lang::En)
+    EpisodeText::new(&analyze_episodes(&player).current(&player).expect("an episode"), &player, Lang::En)
         .latest(Lang::En)
 }
 
@@ -137,7 +137,8 @@ fn a_joining_monitor_that_keeps_switching_monmaps_is_named() {
     for latency in ["1ms..5ms", "100us", "0ms"] {
         let player = play_until(&format!("{joining}; latency {latency}"), 70);
         let episodes = analyze_episodes(&player);
-        let text = EpisodeText::new(&episodes.current(&player).expect("anepisode"), &player, Lang::En).latest(Lang::En);
+        let text =
+            EpisodeText::new(&episodes.current(&player).expect("an episode"), &player, Lang::En).latest(Lang::En);
         assert!(text.contains("The peers of mon.d have different monmaps."), "{latency}: {text}");
     }
     for script in ["monitors 3; at 40s boot d", &format!("{joining}; at 60s heal")] {

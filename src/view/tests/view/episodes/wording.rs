@@ -12,7 +12,8 @@ use super::{analyze_episodes, play_until};
 fn last_episodes(actions: &str) -> impl Iterator<Item = String> {
     (0..20).map(move |seed| {
         let player = play_until(&format!("monitors 5; seed {seed}; {actions}"), 150);
-        let text = EpisodeText::new(&analyze_episodes(&player).current(&player).expect("anepisode"), &player, Lang::En);
+        let text =
+            EpisodeText::new(&analyze_episodes(&player).current(&player).expect("an episode"), &player, Lang::En);
         text.steps.iter().map(|step| step.text.text() + "\n").collect::<String>() + &text.latest(Lang::En)
     })
 }
@@ -111,7 +112,8 @@ fn a_step_names_the_right_monitors_and_reasons() {
         ("monitors 3; at 10s pause c; at 24s resume c", "mon.c acked mon.a", "mon.b and mon.c acked"),
     ] {
         let player = play_until(script, 90);
-        let text = EpisodeText::new(&analyze_episodes(&player).current(&player).expect("anepisode"), &player, Lang::En);
+        let text =
+            EpisodeText::new(&analyze_episodes(&player).current(&player).expect("an episode"), &player, Lang::En);
         let text: String = text.steps.iter().map(|step| step.text.text() + "\n").collect();
         assert!(text.contains(right) && !text.contains(wrong), "{script}: {text}");
     }
