@@ -124,7 +124,7 @@ pub fn episode_views(episodes: &Episodes, player: &Player, lang: Lang) -> Vec<Ep
 
 impl EpisodeView {
     fn new(episode: &Episode<'_>, player: &Player, lang: Lang) -> Self {
-        let text = EpisodeText::new(&episode, player, lang);
+        let text = EpisodeText::new(episode, player, lang);
         let quorum = episode.conclusion.and_then(|conclusion| conclusion.quorum());
         Self {
             from_ms: clamped_ms(episode.start, player),

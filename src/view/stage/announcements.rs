@@ -54,7 +54,7 @@ impl Announcer {
 
     /// Announces an episode's title and its latest statement, each only if it is new.
     fn announce_episode(&mut self, episode: &Episode<'_>, player: &Player, lang: Lang) -> Vec<String> {
-        let text = EpisodeText::new(&episode, player, lang);
+        let text = EpisodeText::new(episode, player, lang);
         let mut sentences = Vec::new();
 
         let is_new_episode = self.episode_first_event != episode.first_event;

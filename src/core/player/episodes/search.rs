@@ -33,8 +33,8 @@ pub(super) struct FaultSearch {
 
 impl FaultSearch {
     pub(crate) fn new(origin: Player, goal: Goal, mut faults: Vec<Fault>, required: Vec<Fault>) -> Self {
-        // Repair the network first, so that the first messages of a restarted monitor arrive. `faults_in_force` lists the
-        // process faults first, so the rotation moves them to the end.
+        // Repair the network first, so that the first messages of a restarted monitor arrive. `faults_in_force` lists
+        // the process faults first, so the rotation moves them to the end.
         let process_fault_count =
             faults.iter().filter(|it| matches!(it, Fault::Down(_) | Fault::Paused(_) | Fault::Exited(_))).count();
         faults.rotate_left(process_fault_count);

@@ -5,9 +5,10 @@ use monscope_diagnosis::evidence::logs::Window;
 use monscope_diagnosis::findings::QuorumState;
 use monscope_diagnosis::report::Report;
 use monscope_diagnosis::shell::Method;
+use monscope_test_support::repository_path;
 
 use super::page::build_case;
-use super::{commands, diagnose_files, faults_in, fixture_path, load, load_text, pasted, read_in_window};
+use super::{commands, diagnose_files, faults_in, load, pasted, read_in_window};
 
 fn to_json(report: &Report) -> String {
     serde_json::to_string(report).expect("JSON")
@@ -16,10 +17,9 @@ fn to_json(report: &Report) -> String {
 #[test]
 fn each_file_in_cases_is_named_by_a_test() {
     let mut sources = String::from(include_str!("../../../cli/tests/cli/evidence.rs"));
-    for entry in fixture_path("").read_dir().expect("a folder").flatten() {
-        let name = entry.file_name().to_string_lossy().into_owned();
-        if name.ends_with(".rs") {
-            sources += &load_text(&name);
+    for entry in repository_path("src/diagnosis/tests/diagnosis").read_dir().expect("a folder").flatten() {
+        if entry.path().is_file() {
+            sources += &std::fs::read_to_string(entry.path()).expect("a source file");
         }
     }
 

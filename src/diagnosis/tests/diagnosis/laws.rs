@@ -127,7 +127,7 @@ fn fixture_folders() -> Vec<Vec<File>> {
             let path = format!("{folder}/{}", entry.file_name().to_string_lossy());
             if entry.path().is_dir() {
                 paths.push(path);
-            } else if !path.ends_with(".rs") {
+            } else {
                 files.extend(load(&path));
             }
         }

@@ -1,7 +1,6 @@
 //! The labels and descriptions of the settings.
 
-use monscope_core::player::Player;
-use monscope_core::scenario::settings::{Group, Kind, Setting, Settings};
+use monscope_core::scenario::settings::{Group, Kind, Setting};
 use monscope_core::text::Lang;
 use monscope_view::wording::settings::{setting_description, setting_label};
 

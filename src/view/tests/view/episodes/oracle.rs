@@ -365,7 +365,7 @@ pub(super) fn long_run_outcome(player: &Player, settling_time: Span) -> Outcome 
 pub(super) fn assert_well_formed(episode: &Episode<'_>, player: &Player) {
     assert!(episode.steps().count() <= 10);
     let sentences: Vec<_> =
-        EpisodeText::new(&episode, player, Lang::En).steps.iter().map(|step| step.text.text()).collect();
+        EpisodeText::new(episode, player, Lang::En).steps.iter().map(|step| step.text.text()).collect();
     let steps: Vec<_> = episode.steps().collect();
     assert!(votes::are_missing_votes_explained(&steps, &sentences.concat(), player), "{sentences:#?}");
     let is_partial_victory = |step: &&Step| match step.kind {
@@ -389,7 +389,7 @@ pub(super) fn assert_well_formed(episode: &Episode<'_>, player: &Player) {
         episode.all_steps.is_sorted_by_key(|step| step.event) && episode.steps().is_sorted_by_key(|step| step.moment)
     );
     for lang in Lang::ALL {
-        let text = EpisodeText::new(&episode, player, *lang);
+        let text = EpisodeText::new(episode, player, *lang);
         for sentence in text.steps.iter().map(|step| step.text.text()).chain([text.latest(*lang)]) {
             let has_gap = ["  ", " ,", " .", "?", " 0.00 s"].iter().any(|gap| sentence.contains(gap));
             assert!(sentence.ends_with(['.', '。']) && !sentence.starts_with(' ') && !has_gap, "{sentence}");

@@ -133,7 +133,7 @@ impl Tally {
 
     /// Applies the repair later than it was simulated, as a reader does.
     fn check_repair(&mut self, name: &str, mut player: Player, episodes: &Episodes) {
-        let Some(label) = repair_label(&episodes, &player, Lang::En) else { return };
+        let Some(label) = repair_label(episodes, &player, Lang::En) else { return };
         self.count("repairs", 1);
         let conclusion = episodes.current(&player).and_then(|it| it.conclusion).expect(name).clone();
         for action in episodes.repair(&player) {
