@@ -17,7 +17,7 @@ const QUOTES: [(&str, &str); 6] =
 pub enum TokenKind {
     Unquoted,
     Quoted,
-    /// One of [`OPERATORS`], or `-`.
+    /// One of `OPERATORS`, or `-`.
     Operator,
 }
 
