@@ -54,7 +54,7 @@ use script::Timeline;
 const LAST_NOTE_DURATION: Span = Span::from_secs(30);
 
 /// Runs a [`Scenario`] in virtual time. Clone it to try different faults from the same state.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct Player {
     scenario: Scenario,
     /// The run's actions, and how many of them have been applied.
@@ -74,6 +74,27 @@ pub struct Player {
     fork_count: u32,
     /// Whether the views ignore the scenario's `hide` lines.
     shows_all_details: bool,
+}
+
+// A derived `clone` is inline, so each crate that clones a player would add its own large copy to the wasm.
+impl Clone for Player {
+    fn clone(&self) -> Self {
+        Self {
+            scenario: self.scenario.clone(),
+            timeline: self.timeline.clone(),
+            world: self.world.clone(),
+            trace: self.trace.clone(),
+            history: self.history.clone(),
+            leader_history: self.leader_history.clone(),
+            stop_conditions: self.stop_conditions.clone(),
+            abandoned_run: self.abandoned_run.clone(),
+            furthest_time: self.furthest_time,
+            expectations: self.expectations.clone(),
+            version: self.version,
+            fork_count: self.fork_count,
+            shows_all_details: self.shows_all_details,
+        }
+    }
 }
 
 impl Player {
