@@ -11,7 +11,8 @@ use hyper::body::{Bytes, Incoming};
 use hyper::header::{self, HeaderValue};
 use hyper::http::uri::Authority;
 use hyper::{Method, Request, StatusCode};
-use monscope_site::Pack;
+use monscope_core::lesson::pack_course;
+use monscope_site::{COURSE_PACK, Pack};
 use percent_encoding::percent_decode_str;
 use tokio::io::AsyncReadExt;
 use tokio::task::spawn_blocking;
@@ -76,6 +77,8 @@ impl Routes {
         let site_files = self.site_files;
         let rendering = if let Some(pack) = Pack::from_file_name(path) {
             spawn_blocking(move || pack.render(site_files).ok())
+        } else if path == COURSE_PACK {
+            spawn_blocking(move || Some(render_course(site_files)))
         } else {
             let preview = Preview::all().find(|preview| preview.path() == path)?;
             spawn_blocking(move || preview.render().ok())
@@ -107,6 +110,12 @@ impl Routes {
         let common_folder = first_path.ancestors().skip(1).find(contains_all).unwrap_or(Path::new(""));
         paths.iter().map(|path| input::label(path.strip_prefix(common_folder).unwrap_or(path)).into_owned()).collect()
     }
+}
+
+fn render_course(site_files: EmbeddedFiles) -> String {
+    let course_files = site_files.iter().filter(|(name, _)| name.starts_with("course/"));
+    let files: Vec<_> = course_files.map(|(name, contents)| (name.to_string(), *contents)).collect();
+    pack_course(&files)
 }
 
 async fn file_response(file: &UserFile) -> Response {
