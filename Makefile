@@ -55,7 +55,7 @@ serve: setup-serve ## install missing tools, then serve the page with live reloa
 test: setup-test ## run the native Rust tests; needs only Rust
 	$(env) $(cargo_test) -- --quiet
 	@echo 'All native Rust tests passed.'
-	@echo '`make test-all` runs the seeded tests with all their cases, and adds the linters, the documentation checks,'
+	@echo '`make test-all` runs the slow tests with all their cases, and adds the linters, the documentation checks,'
 	@echo 'and the wasm and browser tests. It needs Node.js, Python and Chromium.'
 
 # The compiler often uses only one core, so native and wasm steps run side by side.

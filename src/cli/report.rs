@@ -124,6 +124,7 @@ mod tests {
     use monscope_diagnosis::evidence::warnings::file_warnings;
     use monscope_diagnosis::findings;
     use monscope_diagnosis::report::full_reports;
+    use monscope_test_support::cases::sample;
 
     use super::*;
 
@@ -131,7 +132,7 @@ mod tests {
     fn wrapped_report_fits_keeps_commands_intact_and_is_not_parsed_as_ceph_output() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
         let folders = ["cases", "faults-20.2.4"].map(|name| root.join(name).read_dir().expect("a folder"));
-        for path in folders.into_iter().flatten().flatten().map(|entry| entry.path()) {
+        for path in sample(folders.into_iter().flatten().flatten().map(|entry| entry.path())) {
             let input = crate::evidence::load(&[path], None, Window::default(), crate::input::Paths::Shown).input;
             for lang in [Lang::En, Lang::Zh] {
                 let options = findings::Options::new(&input.evidence, lang);

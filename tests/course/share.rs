@@ -8,7 +8,7 @@ use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Action, Event};
 use monscope_core::text::Lang;
-use monscope_test_support::cases::scaled;
+use monscope_test_support::cases::{sample, scaled};
 use monscope_test_support::dice::Dice;
 use monscope_view::editor::Draft;
 use monscope_view::figure::spec::FigureSpec;
@@ -125,7 +125,7 @@ fn answer_count(story: &Scenario) -> usize {
 
 #[test]
 fn a_copy_from_any_step_plays_the_senders_answers_and_then_the_recipients() {
-    for story in stories() {
+    for story in sample(stories()) {
         let (start, end, answer_count) = (Session::new(&story), end_of(&story), answer_count(&story));
         let whole_runs = Vec::from_iter((0..answer_count).map(|answer| start.clone().play(end, |_| answer)));
         for answer in 0..answer_count {

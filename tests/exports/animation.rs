@@ -15,6 +15,7 @@ use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
+use monscope_test_support::cases::sample;
 use monscope_view::draw::Form;
 use monscope_view::draw::animation::{AnimatedElement, Animation, ColorSource, Track, svg};
 use monscope_view::export::animation::slides::SlideDeck;
@@ -63,7 +64,7 @@ fn has_balanced_tags(svg: &str) -> bool {
 
 #[test]
 fn every_story_plays_from_its_first_note_to_its_end() {
-    for entry in GALLERY {
+    for entry in sample(GALLERY) {
         let scenario = entry.scenario();
         let options = options(&scenario);
         let animation = record_animation(&scenario, &options);
@@ -344,7 +345,7 @@ fn no_note_of_a_story_or_lesson_outlasts_the_state_that_it_describes() {
     let mut texts: Vec<String> = GALLERY.iter().map(|entry| entry.text.to_owned()).collect();
     texts.extend(read_file("lessons.txt").lines().map(|name| read_file(&format!("{name}/lesson.txt"))));
 
-    for text in texts {
+    for text in sample(texts) {
         let mut scenario = read(&text).expect("a scenario");
         for (index, note) in scenario.notes.iter_mut().enumerate() {
             note.text = format!("Note {index}.");

@@ -10,6 +10,7 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::{Lang, Role};
 use monscope_site::localize_lesson;
+use monscope_test_support::cases::sample;
 use monscope_view::draw::animation::{AnimatedElement, Track};
 use monscope_view::draw::{Anchor, Form, Point, Shape};
 use monscope_view::export::animation::slides::SlideDeck;
@@ -149,12 +150,12 @@ fn clipped_in_exports(name: &str, scenario: &Scenario, width: f32, lang: Lang) -
 
 fn assert_stories_and_lessons_fit(lang: Lang) {
     let mut clipped = Vec::new();
-    for entry in GALLERY {
+    for entry in sample(GALLERY) {
         clipped.extend(clipped_in_exports(entry.slug, &entry.scenario(), 680.0, lang));
     }
 
     let course = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/course");
-    for name in fs::read_to_string(course.join("lessons.txt")).expect("the list of lessons").lines() {
+    for name in sample(fs::read_to_string(course.join("lessons.txt")).expect("the list of lessons").lines()) {
         let script = fs::read_to_string(course.join(name).join("lesson.txt")).expect("a lesson");
         let lesson = read(&localize_lesson(&script, lang.tag()).expect("a translation")).expect("a valid lesson");
         clipped.extend(clipped_in_exports(name, &lesson, 680.0, lang));

@@ -13,6 +13,7 @@ use monscope_core::mon::{Edition, MonId, Rank, Span, State, Time};
 use monscope_core::player::Player;
 use monscope_core::sim::Action;
 use monscope_diagnosis::files::open_document;
+use monscope_test_support::cases::sample;
 use monscope_view::source::recording::Recording;
 use serde_json::json;
 
@@ -258,7 +259,7 @@ fn the_report_begins_with_the_goal_only_if_it_was_reproduced() {
     assert_eq!(report.to_json()["expectations"][0]["status"], "not_met");
 
     let events = "12000 0 stop; 25000 1 victory 8 1 2; 25000 1 leader 8 1; 25001 2 peon 8 1";
-    for (goal, first_line) in [
+    for (goal, first_line) in sample([
         ("at 30s leader 1", "Reproduced: `expect at 30s leader 1`."),
         ("at 24s leader 1", "Reproduced: the condition of `expect at 24s leader 1`, but from 25.001 to 40.000 s."),
         ("by 24s leader 1", "Ceph "),
@@ -266,7 +267,7 @@ fn the_report_begins_with_the_goal_only_if_it_was_reproduced() {
         ("at 30s two_leaders", "Ceph "),
         // This held only before the fault.
         ("at 30s leader 0", "Ceph "),
-    ] {
+    ]) {
         let text = report_after_boot(&format!("at 12s kill a\nexpect {goal}"), events, 40_000).to_text().unstyled();
         assert!(text.starts_with(first_line), "{text}");
     }
@@ -275,7 +276,7 @@ fn the_report_begins_with_the_goal_only_if_it_was_reproduced() {
 #[test]
 fn an_expectation_fails_the_run_unless_only_its_timing_is_wrong() {
     let events = "12000 0 stop; 23000 1 probing 6; 25000 1 victory 8 1 2; 25000 1 leader 8 1; 25001 2 peon 8 1";
-    for (line, passes) in [
+    for (line, passes) in sample([
         ("at 30s leader 1", true),
         ("at 24s leader 1", true),
         ("by 24s leader 1", true),
@@ -286,7 +287,7 @@ fn an_expectation_fails_the_run_unless_only_its_timing_is_wrong() {
         ("at 30s leader 0", false),
         ("at 5s leader 1", false),
         ("by 30s never leader 1", false),
-    ] {
+    ]) {
         let report = report_after_boot(&format!("at 12s kill a\nexpect {line}"), events, 40_000);
         let text = report.to_text().unstyled();
         assert!(report.agrees(), "{text}");
@@ -328,7 +329,7 @@ fn report_after_boot(script: &str, events: &str, end_ms: u64) -> LabReport {
 
 #[test]
 fn comparison_fails_on_an_unexpected_leader_quorum_or_delay() {
-    for (victories, verdict) in [
+    for (victories, verdict) in sample([
         ("; 25000 1 victory 8 1 2", "agrees"),
         ("; 25000 1 victory 800 1 2", "agrees"),
         ("; 25000 2 victory 8 1 2", "DIFFERENT RESULT"),
@@ -337,7 +338,7 @@ fn comparison_fails_on_an_unexpected_leader_quorum_or_delay() {
         ("; 15000 1 victory 8 1 2; 25000 1 victory 10 1 2", "same result, 9.0 s earlier"),
         ("; 25000 1 victory 8 1 2; 39000 1 victory 10 1 2", "same result, 7.0 s later"),
         ("", "DIFFERENT RESULT"),
-    ] {
+    ]) {
         let events = format!("12000 0 stop{victories}; 39000 1 leader 8 1; 39000 2 peon 8 1");
         let report = report_after_boot("at 12s kill 0", &events, 40_000);
         let text = report.to_text().unstyled();
@@ -350,7 +351,7 @@ fn comparison_fails_on_an_unexpected_leader_quorum_or_delay() {
 
 #[test]
 fn a_step_without_a_victory_agrees_only_if_the_end_states_match() {
-    for (action, events, end_ms, should_agree, real_row) in [
+    for (action, events, end_ms, should_agree, real_row) in sample([
         ("kill b c", "12000 1 stop; 12000 2 stop; 23000 0 probing 6", 40_000, true, "no quorum [a probing, b c down]"),
         ("kill b c", "12000 1 stop; 12000 2 stop", 40_000, false, "no quorum [a leader, b c down]"),
         ("pause a b", "12000 0 pause; 12000 1 pause", 40_000, false, "no quorum [a b paused, c peon]"),
@@ -359,7 +360,7 @@ fn a_step_without_a_victory_agrees_only_if_the_end_states_match() {
         // The simulated lease timeout fires by 22 s, so only the first of these is within the tolerance.
         ("kill a b", "12000 0 stop; 12000 1 stop", 22_200, true, "no quorum [a b down, c peon]"),
         ("kill a b", "12000 0 stop; 12000 1 stop", 22_700, false, "no quorum [a b down, c peon]"),
-    ] {
+    ]) {
         let report = report_after_boot(&format!("at 12s {action}"), events, end_ms);
         let text = report.to_text().unstyled();
         assert!(report.agrees() == should_agree && text.contains(&format!("real       {real_row}\n")), "{text}");

@@ -7,6 +7,7 @@ use monscope_core::text::Lang;
 use monscope_diagnosis::evidence::logs::TimeDefaults;
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::{Outcome, Session};
+use monscope_test_support::cases::sample;
 use serde_json::{Value, json};
 
 use super::{capture, monscope};
@@ -16,7 +17,9 @@ fn run_log_report_matches_the_why_command() {
     let fixtures_dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
     let recordings =
         ["faults", "faults-20.2.4"].map(|folder| fs::read_dir(fixtures_dir.join(folder)).expect("a folder"));
-    for folder in recordings.into_iter().flatten().flatten().map(|entry| entry.path()).filter(|path| path.is_dir()) {
+    for folder in
+        sample(recordings.into_iter().flatten().flatten().map(|entry| entry.path()).filter(|path| path.is_dir()))
+    {
         let [why_output, run_output] =
             ["why", "run --log --format text"].map(|args| capture(monscope(args).arg(&folder)).stdout);
         assert!(!why_output.is_empty() && why_output == run_output, "{why_output}\n{run_output}");

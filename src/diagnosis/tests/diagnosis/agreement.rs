@@ -6,6 +6,7 @@ use monscope_diagnosis::findings::{Options, QuorumState};
 use monscope_diagnosis::report::render::text::ReportLine;
 use monscope_diagnosis::report::{Report, full_reports};
 use monscope_diagnosis::shell::Method;
+use monscope_test_support::cases::sample;
 use serde_json::Value;
 
 use super::page::build_case;
@@ -66,7 +67,7 @@ fn assert_agreement(files: &[File], name: &str) {
 #[test]
 fn all_formats_agree_on_every_fixture() {
     for folder in ["faults", "faults-20.2.4", "cases", "../logs/fragments", "../logs/field"] {
-        for entry in fixture_path(folder).read_dir().expect("a folder").flatten() {
+        for entry in sample(fixture_path(folder).read_dir().expect("a folder").flatten()) {
             let name = format!("{folder}/{}", entry.file_name().to_string_lossy());
             let files = load(&name);
             let mut inputs = vec![only_logs(&files), files];

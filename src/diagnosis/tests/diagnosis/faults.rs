@@ -2,6 +2,7 @@
 
 use monscope_diagnosis::findings::{Confidence, QuorumState, Severity};
 use monscope_diagnosis::report::Report;
+use monscope_test_support::cases::sample;
 use serde_json::Value;
 
 use super::agreement::text_report;
@@ -135,7 +136,7 @@ fn assert_matches_truth(report: &Report, truth: &Value, causes: &[&str], context
 
 #[test]
 fn no_file_or_pair_of_files_gives_a_false_statement() {
-    for (name, expected, other_causes) in PACIFIC_FAULTS {
+    for (name, expected, other_causes) in sample(PACIFIC_FAULTS) {
         let (files, truth) = load_recording(name);
         let causes = [&[expected.split(' ').next().unwrap_or_default()], other_causes].concat();
         for (index, file) in files.iter().enumerate() {

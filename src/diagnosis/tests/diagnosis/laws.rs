@@ -17,6 +17,7 @@ use monscope_diagnosis::evidence::anonymize::format_name_mapping;
 use monscope_diagnosis::evidence::observation::Evidence;
 use monscope_diagnosis::findings::{Options, QuorumState, Severity};
 use monscope_diagnosis::report::{Report, diagnose};
+use monscope_test_support::cases::sample;
 
 use super::{File, causes, diagnose_files, fixture_path, load};
 
@@ -141,7 +142,9 @@ fn fixture_folders() -> Vec<Vec<File>> {
 fn each_fixture_and_each_folder_of_fixtures_follows_the_laws() {
     let mut file_count = 0;
     for files in fixture_folders() {
-        files.chunks(1).chain([&files[..]]).for_each(|files| _ = diagnose_files(files));
+        for input in sample(files.chunks(1)).chain([&files[..]]) {
+            diagnose_files(input);
+        }
         file_count += files.len();
     }
     assert!(file_count > 500, "{file_count}");

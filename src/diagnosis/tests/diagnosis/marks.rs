@@ -7,6 +7,7 @@ use monscope_core::text::Lang;
 use monscope_diagnosis::findings::{Confidence, QuorumState, Severity};
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::Outcome;
+use monscope_test_support::cases::sample;
 use monscope_view::source::recording::Recording;
 use monscope_view::stage::display::StagePicture;
 use monscope_view::stage::layout::{Layout, StageViewport};
@@ -92,7 +93,7 @@ fn the_last_picture_agrees_with_the_text() {
     let mut disagreements = Vec::new();
     for folder in ["faults", "faults-20.2.4", "cases"] {
         let parts: &[&str] = if folder.starts_with("faults") { &["", ".log"] } else { &[""] };
-        for entry in fs::read_dir(fixture_path(folder)).expect("a folder").flatten() {
+        for entry in sample(fs::read_dir(fixture_path(folder)).expect("a folder").flatten()) {
             let fixture = format!("{folder}/{}", entry.file_name().display());
             for part in parts {
                 disagreements.extend(

@@ -9,6 +9,7 @@ use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::Variant;
+use monscope_test_support::cases::sample;
 use monscope_view::source::recording::Recording;
 use serde_json::Value;
 
@@ -160,7 +161,7 @@ fn check_all_pairs(release_folder: &str, names: [&'static str; 5], expected_coun
     let folders = entries(release_folder).into_iter().map(|name| format!("{release_folder}/{name}"));
     let pairs: Vec<Pair> = folders.flat_map(|folder| pairs_in(&folder, names)).collect();
     assert_eq!(pairs.len(), expected_count);
-    for pair in &pairs {
+    for pair in sample(&pairs) {
         for files in pair.inputs() {
             check_pair(pair, &files);
         }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use monscope_core::input;
+use monscope_test_support::cases::sample;
 
 use super::model::{wrap_anywhere, wrap_at_spaces};
 use super::{diagnose_files, faults_in, pasted};
@@ -81,7 +82,7 @@ fn a_wrapped_status_gives_the_same_cluster_at_every_width() {
         assert!(expected.2.is_ok(), "{text}");
 
         let texts: BTreeSet<String> = (MIN_WIDTH..130).flat_map(|width| wrap(&text, width)).collect();
-        for text in texts {
+        for text in sample(texts) {
             assert_eq!(analyze(&text), expected, "{text}");
         }
     }
@@ -92,7 +93,7 @@ fn no_width_cuts_a_name_or_joins_it_to_the_next_line() {
     for names in [ALIKE, UNLIKE, SHORT] {
         for output in statuses(names).into_iter().chain(other_outputs(names)) {
             let texts: BTreeSet<String> = (10..output.len()).flat_map(|width| wrap(&output, width)).collect();
-            for (text, ending) in texts.iter().zip(ENDINGS.iter().cycle()) {
+            for (text, ending) in sample(texts.iter().zip(ENDINGS.iter().cycle())) {
                 assert_no_other_names(&format!("{text}{ending}"), names);
             }
         }
@@ -105,14 +106,14 @@ fn a_paste_that_ends_inside_a_name_does_not_give_that_name() {
         // Start after the first check, because only another name can show that one is cut.
         let start = output.find(ALIKE[1]).expect("a second name") + ALIKE[1].len();
         let start = if output.contains("skew") { start } else { 0 };
-        for end in start..output.len() {
+        for end in sample(start..output.len()) {
             for ending in ENDINGS {
                 assert_no_other_names(&format!("{}\n{ending}", &output[..end]), ALIKE);
             }
         }
     }
     for status in statuses(UNLIKE) {
-        for end in status.find("services").expect("a heading")..status.len() {
+        for end in sample(status.find("services").expect("a heading")..status.len()) {
             assert_no_other_names(&status[..end], UNLIKE);
         }
     }

@@ -9,7 +9,7 @@ use monscope_diagnosis::phrase;
 use monscope_diagnosis::report::diagnose_for;
 use monscope_diagnosis::report::diagnosis_line::{Diagnosis, Reason};
 use monscope_diagnosis::shell::Method;
-use monscope_test_support::cases::scaled;
+use monscope_test_support::cases::{sample, scaled};
 use monscope_test_support::cluster::read;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -162,7 +162,7 @@ fn truncated_health_detail_is_not_a_smaller_cluster() {
 #[test]
 fn truncated_output_never_shows_a_quorum() {
     let complete = fixture("advice/firewalled.json");
-    for end in complete.find("\"quorum\"").expect("a quorum field")..complete.trim_end().len() {
+    for end in sample(complete.find("\"quorum\"").expect("a quorum field")..complete.trim_end().len()) {
         let (verdict, expected) = match open(&complete[..end]) {
             Err(error) => (error.to_string(), INCOMPLETE),
             Ok(scenario) => {

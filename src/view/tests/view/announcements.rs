@@ -7,6 +7,7 @@ use monscope_core::player::{Player, Target};
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
+use monscope_test_support::cases::sample;
 use monscope_view::stage::announcements::Announcer;
 
 /// Plays a run and collects its announcements.
@@ -151,7 +152,7 @@ fn stepping_announces_the_time_and_the_event() {
 
 #[test]
 fn announcements_do_not_repeat_and_their_number_is_bounded() {
-    for entry in GALLERY {
+    for entry in sample(GALLERY) {
         let mut listener = Listener::from_gallery(entry.slug);
         let announced = listener.play(120);
         assert!(announced.windows(2).all(|pair| pair[0] != pair[1]), "{}: {announced:#?}", entry.slug);

@@ -8,6 +8,7 @@ use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::Lang;
+use monscope_test_support::cases::sample;
 use monscope_view::panels::why::{self, Answer, Reached, Row, Why};
 use monscope_view::phrase;
 use monscope_view::wording::branch_texts;
@@ -203,7 +204,7 @@ fn actions_lost_messages_and_victories_are_explained() {
 
 #[test]
 fn every_event_of_the_gallery_can_be_explained() {
-    for entry in gallery::GALLERY {
+    for entry in sample(gallery::GALLERY) {
         for edition in [Edition::Luminous, Edition::Modern] {
             let player = play(in_edition(&read_built_in(entry.slug), edition), 70_000);
             let mut branch_counts = [0_u8; BRANCHES.len()];
