@@ -86,7 +86,7 @@ fn hash(bytes: &[u8]) -> String {
 /// If one of the script's static imports is from another build, its `MONSCOPE_BUILD` is `NaN`, which matches no build.
 fn stamp_script(source: &str, id: &str, scripts: &[&str]) -> String {
     let mut imports = String::new();
-    let mut build_expression = format!("{id:?}");
+    let mut modules = Vec::new();
     let mut body = source.to_owned();
     for (index, name) in scripts.iter().enumerate() {
         if *name == RECOVERY_SCRIPT {
@@ -99,15 +99,25 @@ fn stamp_script(source: &str, id: &str, scripts: &[&str]) -> String {
         if is_imported_statically {
             // A named import from a module without a stamp would fail before any code runs.
             imports += &format!("import * as stamped{index} from {path};");
-            build_expression = format!("stamped{index}.MONSCOPE_BUILD!=={id:?}?NaN:{build_expression}");
+            modules.push(format!("stamped{index}"));
         }
         body = body.replace(&format!("import({path})"), &format!("import({path}).then(checkBuild)"));
     }
 
+    let build_expression = build_expression(id, &modules);
     let has_dynamic_imports = body != source;
     let check = if has_dynamic_imports { CHECK_BUILD } else { "" };
     // Add no line break, so that line numbers still match the source.
     format!("{imports}export const MONSCOPE_BUILD={build_expression};{check}{body}")
+}
+
+/// Returns JavaScript that evaluates to `id` if all of `modules` have that stamp, and otherwise to `NaN`.
+fn build_expression(id: &str, modules: &[String]) -> String {
+    if modules.is_empty() {
+        return format!("{id:?}");
+    }
+    // Vite's bundler, Rolldown 1.6, panics if some of our scripts begin with `stamped1.MONSCOPE_BUILD`.
+    format!("[{}].every(m=>m.MONSCOPE_BUILD==={id:?})?{id:?}:NaN", modules.join(","))
 }
 
 /// Puts the wasm's hash into the name under which it imports its bindings. That name is a key, and is never fetched.
@@ -158,4 +168,17 @@ fn read_leb128(bytes: &[u8]) -> Option<(usize, usize)> {
     let length = bytes.iter().position(|byte| byte & 0x80 == 0)? + 1;
     let number = bytes[..length].iter().rfold(0, |number, byte| (number << 7) | usize::from(byte & 0x7f));
     Some((number, length))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_stamp_checks_static_imports_without_naming_their_members() {
+        let source = r#"import { a } from "./a.js"; import { c } from "./c.js";"#;
+        let script = stamp_script(source, "id", &["a.js", "b.js", "c.js"]);
+        assert!(script.contains(r#"=[stamped0,stamped2].every(m=>m.MONSCOPE_BUILD==="id")?"id":NaN;"#), "{script}");
+        assert_eq!(stamp_script("", "id", &["a.js"]), r#"export const MONSCOPE_BUILD="id";"#);
+    }
 }
