@@ -1,6 +1,6 @@
 //! Tests of where links start, and of the positions that are kept between clicks.
 
-use monscope_test_support::cases::sample;
+use monscope_test_support::cases::scaled;
 
 use super::*;
 use crate::figure::cue::Cue;
@@ -45,7 +45,7 @@ fn plan_from_scratch(
 
 #[test]
 fn what_is_kept_between_clicks_never_changes_a_step() {
-    for seed in sample(0..12_usize) {
+    for seed in 0..scaled(12) as usize {
         let text = ["monitors 3", "monitors 4\nedition modern\nstrategy connectivity"][seed % 2];
         let pick = |round: usize, count: usize| (seed * 7 + round * round * 5 + round * seed) % count;
         let chosen = Vec::from_iter((0..6).map(|round| LINKS[pick(round, LINKS.len())]));

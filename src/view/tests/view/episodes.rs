@@ -21,7 +21,7 @@ use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::scenario::gallery;
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
-use monscope_test_support::cases::sample;
+use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 use monscope_view::episodes::captions::caption;
 use monscope_view::episodes::row::{ChipKind, episode_chips};
@@ -235,7 +235,7 @@ fn text_is_stable_during_recurring_faults_and_names_persistent_faults() {
 
 #[test]
 fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
-    for seed in sample(0..30) {
+    for seed in 0..u64::from(scaled(30)) {
         let mut dice = Dice::new(seed);
         let mut player = play_until(
             dice.pick(&[
