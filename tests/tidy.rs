@@ -38,6 +38,8 @@ const VIEW_DEPENDENCIES: DependencyRules = &[
     ("storage", &[]),
     ("editor", &["storage"]),
     ("share", &["editor", "figure", "page_url"]),
+    ("playback", &["episodes", "source", "timeline"]),
+    ("session", &["editor", "learn", "page_url", "playback", "source", "storage", "wording"]),
 ];
 
 const DIAGNOSIS_DEPENDENCIES: DependencyRules = &[

@@ -5,8 +5,8 @@
 //!                                          ->  MovingParts (changes every frame) ->  Shapes
 //! ```
 //!
-//! The crate also has the models of figures and of the editor, the page's URL, storage and sharing. Its API is
-//! unstable. Dependencies between the modules point one way; `docs/architecture.md` lists their order.
+//! The crate also has the user's session, the models of figures and of the editor, the page's URL, storage and sharing.
+//! Its API is unstable. Dependencies between the modules point one way; `docs/architecture.md` lists their order.
 
 pub mod draw;
 pub mod editor;
@@ -17,6 +17,8 @@ pub mod learn;
 pub mod page_url;
 pub mod panels;
 pub mod phrase;
+pub mod playback;
+pub mod session;
 pub mod share;
 pub mod source;
 pub mod stage;

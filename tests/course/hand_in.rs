@@ -10,6 +10,7 @@ use monscope_core::sim::Action;
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
+use monscope_test_support::undo::undo;
 use monscope_view::editor::Draft;
 use monscope_view::share::{Opening, Sender, Shared};
 use monscope_view::stage::menu::cut_off;
@@ -73,7 +74,7 @@ impl Attempt {
             2 => self.act(Action::Pause(vec![mon])),
             3 => self.act(Action::QuorumExit(mon)),
             4 => self.act(cut_off(&self.player, &[mon]).unwrap_or(Action::Heal(None))),
-            5 => _ = self.player.undo(),
+            5 => _ = undo(&mut self.player),
             6 => self.player.seek(Time(self.player.now().0.saturating_sub(dice.below(20_000_000)))),
             7 => self.reload(),
             8 => self.player.seek(self.player.now() + Span(dice.below(30_000_000))),
@@ -83,11 +84,12 @@ impl Attempt {
     }
 
     fn reload(&mut self) {
-        let Some(story) = self.player.held_story() else { return };
+        if self.player.user_action_count() == 0 {
+            return;
+        }
         let was_solved = self.is_solved();
-        let mut lesson = Lesson::new(&story);
-        let mut player = Player::new(story);
-        lesson.resume_run(&self.lesson.bookmark(&self.player), &self.player.replay_scenario(), &mut player);
+        let mut player = Player::new(self.player.scenario().clone());
+        let mut lesson = Lesson::restore(&self.lesson.state(&self.player), &self.player.user_actions(), &mut player);
         player.seek(self.player.now());
         lesson.sync(&mut player);
         *self = Self { lesson, player, task_index: self.task_index };
@@ -271,7 +273,7 @@ fn undoing_the_solution_reopens_the_task() {
     attempt.act(Action::Kill(vec![MonId(0)]));
     attempt.play();
     assert!(attempt.is_solved());
-    attempt.player.undo();
+    undo(&mut attempt.player);
     attempt.lesson.sync(&mut attempt.player);
     assert!(!attempt.is_solved());
 }

@@ -4,9 +4,9 @@ use std::fs;
 use std::path::PathBuf;
 
 use monscope_core::input::read;
-use monscope_core::lesson::{Command, Lesson, Phase, Progress, TaskStatus, Verdict, answer_labels};
+use monscope_core::lesson::{Command, Lesson, LessonState, Phase, Progress, TaskStatus, Verdict, answer_labels};
 use monscope_core::mon::{Span, Time};
-use monscope_core::player::{Breakpoint, ExpectationStatus, Player};
+use monscope_core::player::{Breakpoint, ExpectationStatus, Player, UserActions};
 use monscope_core::scenario::{Question, Scenario, When};
 use monscope_core::text::Lang;
 use monscope_site::localize_lesson;
@@ -59,8 +59,8 @@ fn lesson_with_answer(scenario: &Scenario, answer: usize) -> (Lesson, Player) {
     };
     let bookmark: Vec<String> = scenario.questions.iter().enumerate().map(choice).collect();
     let mut player = Player::new(scenario.clone());
-    let mut lesson = Lesson::new(scenario);
-    lesson.resume(&bookmark.join(","), &mut player);
+    let state = LessonState { bookmark: bookmark.join(","), ..LessonState::default() };
+    let lesson = Lesson::restore(&state, &UserActions::default(), &mut player);
     (lesson, player)
 }
 

@@ -3,5 +3,6 @@
 
 mod hand_in;
 mod lessons;
+mod session;
 mod share;
 mod takeover;

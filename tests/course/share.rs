@@ -227,10 +227,15 @@ fn a_lesson_is_still_whole_after_a_reload_during_its_task() {
         let (end, task) = (end_of(&story), story.questions.len() - 1);
         let mut sender = Session::new(&story).play(end, |_| 1);
         sender.lesson.handle(Command::StartTask(task), &mut sender.player, false).expect("a task");
+        // A task restarts the run, without the actions of the learner's answers.
+        sender.player = Player::new(story.clone());
+        sender.lesson.attach(&mut sender.player);
+        sender.player.seek(end);
         sender.player.apply(Action::Restart(vec![MonId(0)])).expect("a valid action");
-        let mut reloaded = Session::new(&sender.player.held_story().expect("the lesson is saved"));
-        let bookmark = sender.lesson.bookmark(&sender.player);
-        reloaded.lesson.resume_run(&bookmark, &sender.player.replay_scenario(), &mut reloaded.player);
+
+        let mut player = Player::new(story.clone());
+        let lesson = Lesson::restore(&sender.lesson.state(&sender.player), &sender.player.user_actions(), &mut player);
+        let mut reloaded = Session { player, lesson };
         reloaded.player.seek(end);
         reloaded.assert_same_events(&sender, &story.title);
         assert_eq!((reloaded.player.takeover_time(), reloaded.player.rerun_scenario(false)), (None, story));
@@ -326,7 +331,7 @@ fn what_a_reader_does_never_blocks_an_export() {
         let mut editing = Session::new(draft.run());
         editing.player.seek(Time::from_ms(10_000));
         editing.player.apply(Action::Kill(vec![MonId(0), MonId(1)])).expect("a valid action");
-        draft.record_changes(&editing.player);
+        draft.add_action(editing.player.last_user_action().expect("an action").clone());
         assert_eq!(errors(&editing, Some(&draft), text), error_count, "{}", draft.text());
         assert_eq!(file_errors(&editing.share(Some(&draft), Opening::FirstStep).text).len(), error_count);
     }
@@ -355,4 +360,15 @@ fn a_faulty_lesson_is_not_exported_after_its_text_is_gone() {
         draft.text().lines().position(|line| line.contains("leeder")),
         errors[0].line.map(|line| line as usize - 1)
     );
+}
+
+#[test]
+fn a_draft_that_only_shows_the_users_run_is_shared_at_their_moment() {
+    let mut sender = Session::new(&Scenario::of(3));
+    sender.player.seek(Time::from_ms(10_000));
+    sender.player.apply(Action::Kill(vec![MonId(0)])).expect("a valid action");
+    sender.player.seek(Time::from_ms(25_000));
+
+    let shared = sender.share(Some(&Draft::from_run(&sender.player, None)), Opening::Now);
+    assert_eq!((shared.moment, shared.omissions), (Some(sender.player.moment()), Vec::new()));
 }

@@ -8,6 +8,7 @@ use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{By, Scenario, gallery};
 use monscope_core::sim::Action;
 use monscope_test_support::dice::Dice;
+use monscope_test_support::undo::undo;
 use monscope_view::stage::menu::cut_off;
 
 use crate::lessons::lessons;
@@ -34,14 +35,14 @@ fn the_story_is_on_hold_until_its_first_action_is_undone() {
     let mut player = first_experiment();
     player.seek(Time::from_ms(20_000));
     player.take_over(kill(4)).expect("a valid action");
-    assert!(player.undo());
+    assert!(undo(&mut player));
     assert_eq!(leader_at_35s(player.clone()), Some(MonId(0)));
-    assert!(player.undo());
+    let first_action = player.user_actions();
+    assert!(undo(&mut player));
     assert_eq!((player.takeover_time(), player.script()), (None, &gallery::first().timeline()[..]));
     assert_eq!(leader_at_35s(player.clone()), Some(MonId(1)));
-    let known_until = player.switch_to_abandoned_run().expect("an abandoned run");
-    player.seek(known_until);
-    assert_eq!(player.held_story(), Some(gallery::first()));
+    player.set_user_actions(&first_action);
+    assert_eq!(player.rerun_scenario(false), gallery::first());
     assert_eq!(leader_at_35s(Player::new(player.rerun_scenario(true))), Some(MonId(0)));
 }
 
@@ -57,19 +58,21 @@ fn an_earlier_action_replaces_the_takeover() {
 }
 
 #[test]
-fn undo_restores_the_actions_that_an_earlier_action_discarded() {
+fn the_actions_that_an_earlier_action_discarded_can_be_restored() {
     for seed in 0..50 {
         let (mut dice, mut player, mut earlier_runs) = (Dice::new(seed), Player::new(gallery::first()), Vec::new());
         for _ in 0..=dice.below(5) {
             player.seek(Time::from_ms(1_000 + dice.below(30_000)));
-            earlier_runs.push((player.now(), player.document(), player.takeover_time()));
+            earlier_runs.push((player.user_actions(), player.clone()));
             player.take_over(kill(dice.below(5) as u8)).expect("a valid action");
         }
-        while let Some((at, document, takeover_time)) = earlier_runs.pop() {
+        while let Some((actions, earlier)) = earlier_runs.pop() {
             // The position can be before any of the actions.
             player.seek(Time::from_ms(dice.below(40_000)));
-            assert!(player.undo());
-            assert_eq!((player.now(), player.document(), player.takeover_time()), (at, document, takeover_time));
+            player.set_user_actions(&actions);
+            player.seek(earlier.now());
+            assert_eq!((player.document(), player.takeover_time()), (earlier.document(), earlier.takeover_time()));
+            assert!(player.events() == earlier.events());
         }
     }
 }
@@ -96,15 +99,15 @@ fn a_takeover_at_any_note_can_be_exported_and_restored() {
                 assert!(comparison.second().timeline().iter().all(|entry| entry.at <= at), "{context}");
             }
 
-            let mut restored = Player::new(round_trip(player.held_story().expect("a story on hold")));
-            restored.resume_takeover(&run);
+            let mut restored = Player::new(round_trip(player.scenario().clone()));
+            restored.set_user_actions(&player.user_actions());
             let [expected, exported, reloaded] = [&mut player, &mut Player::new(run), &mut restored].map(|player| {
                 player.seek(at + Span::from_secs(20));
                 let running = player.world().monitors().iter().filter(|mon| player.world().process(mon.id).up);
                 running.map(|mon| (mon.id, mon.state, mon.elector.epoch())).collect::<Vec<_>>()
             });
             assert_eq!([&exported, &reloaded], [&expected; 2], "{context}");
-            while restored.undo() {}
+            while undo(&mut restored) {}
             assert_eq!(restored.script(), story.timeline(), "{context}");
         }
     }
@@ -116,6 +119,6 @@ fn an_action_that_is_undone_after_a_reload_is_not_saved_again() {
     player.apply(kill(0)).expect("a valid action");
     let mut reloaded = Player::new(player.replay_scenario());
     reloaded.seek(Time::from_ms(1_000));
-    assert!(reloaded.undo());
+    assert!(undo(&mut reloaded));
     assert_eq!(reloaded.replay_scenario().timeline(), Scenario::of(3).timeline());
 }

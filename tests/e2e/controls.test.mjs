@@ -121,18 +121,12 @@ test("the time controls move nothing, stay open during playback, and close on a 
     assert.equal(await page.region.getByRole("status", { name: "Virtual time" }).textContent(), "9.000 s");
   }));
 
-test("the way back to the previous run covers nothing, and a phone has the caption under the cluster", () =>
-  withPage({}, async (page) => {
+test("a phone has the caption under the cluster", () =>
+  withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     await page.open(SANDBOX);
     await page.seek(5_000);
     await page.monitor("a").press("k");
-    for (const viewport of [LAPTOP, { width: 360, height: 740 }]) {
-      await page.page.setViewportSize(viewport);
-      await page.settle();
-      const row = await page.region.getByRole("group", { name: "Time", exact: true }).boundingBox();
-      const { y, height } = await page.button("Return to the previous run").boundingBox();
-      assert.ok(y >= row.y && y + height <= row.y + row.height);
-    }
+    await page.settle();
     const parts = [page.monitor("c"), page.region.getByRole("note"), page.button("Kill")];
     const [monitor, caption, tool] = await Promise.all(parts.map((part) => part.boundingBox()));
     assert.ok(monitor.y < caption.y && caption.y + caption.height <= tool.y);

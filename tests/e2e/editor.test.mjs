@@ -78,7 +78,7 @@ test("actions, the API, overlays and settings write lines, and keep the author's
     await expectText(page, killed.replace("# later", "at 9s pause c\n# later"));
     await box.press("ControlOrMeta+z");
     await expectText(page, killed);
-    await page.region.getByRole("button", { name: /^Undo.*mon\.b/ }).click();
+    for (const what of ["typing", "pause mon.c", "kill mon.b"]) await page.button(`Undo: ${what}`).click();
     await expectText(page, text);
     await page.expectMonitor("b", "peon");
 
@@ -108,8 +108,7 @@ for (const text of ['title Mine\nmonitors 3 # c\nat 5s kil a\nnote 1s "a"\nnote 
       await page.page.goBack();
       await page.page.goBack();
       await expectText(page, text);
-      await page.open("?mode=sandbox&autoplay=0");
-      await page.panel("Scenario");
+      await page.open("?mode=sandbox&autoplay=0&panel=editor");
       await expectText(page, text);
     }));
 }

@@ -165,7 +165,8 @@ test("the sandbox keeps the user's run through other modes, Back and reload", ()
     await page.expectMonitor("c", "down");
     await reload(page);
     await page.page.evaluate(() => history.go(-3));
-    await page.button("Undo: kill mon.c").waitFor();
+    await page.button("Undo: back to “Cold start”").waitFor();
+    await page.expectMonitor("c", "down");
     await page.page.goto("about:blank");
     await page.open();
     await page.button("Your last run: Test cluster").click();

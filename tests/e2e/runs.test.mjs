@@ -195,27 +195,16 @@ test("the trace of a long run is written while the page goes on, or given up", S
     page.assertNoComplaints();
   }));
 
-test("a run that makes way for another one comes back", () =>
-  withPage({ clock: "manual" }, async (page) => {
+test("Ctrl+Z brings back the run that a dropped file has replaced", () =>
+  withPage({}, async (page) => {
     await page.open("?scenario=peon-dies&t=9000&autoplay=0");
     await kill(page, "c");
-    await page.page.keyboard.press(".");
-    const time = await page.region.locator(".clock").textContent();
-    const gallery = await page.gallery();
-    await gallery.getByRole("link", { name: "Cold start" }).click();
     await page.drop("title Mine\nmonitors 7\n");
     await page.monitor("g").waitFor();
-    await page.button("Undo: back to “Cold start”").click();
-    await page.monitor("g").waitFor({ state: "detached" });
-    await page.button("More tools").click();
     await page.button("Undo: back to “A peon dies”").waitFor();
-    await page.page.keyboard.press("Control+z");
-    await clock(page, time);
+    await page.region.press("Control+z");
+    await page.monitor("g").waitFor({ state: "detached" });
     await page.expectMonitor("c", "down");
-    // What was done in it can still be taken back.
-    await page.page.keyboard.press("Control+z");
-    await page.expectMonitor("c", "peon");
-    await page.button("Undo").and(page.region.locator(":disabled")).waitFor();
     page.assertNoComplaints();
   }));
 

@@ -40,7 +40,7 @@ async function reload(app) {
 async function lastRun(app) {
   const tab = await newTab(app, "");
   await tab.button(/^Your last run/).click();
-  await tab.button(/^Undo: kill/).waitFor();
+  await tab.button(/^Your last run/).waitFor({ state: "detached" });
   const names = await killed(tab);
   await tab.page.close();
   return names;
@@ -52,21 +52,6 @@ async function switchLanguage(app) {
 }
 
 // Runs
-
-test("after a rewind, Undo takes back only the last action", () =>
-  withPage({}, async (app) => {
-    await app.open("?autoplay=0");
-    await app.mode("Sandbox").click();
-    await kill(app, "b");
-    await app.seek(20_000);
-    await kill(app, "c");
-    for (const [at, name, rest] of [[15_000, "c", "b"], [1_000, "b", ""]]) {
-      await app.seek(at);
-      await app.button(`Undo: kill mon.${name}`).click();
-      await expectKilled(app, rest);
-    }
-    await hasTitle(app, "Test cluster");
-  }));
 
 test("the last run is the one that was changed last, whatever older tabs do afterwards", () =>
   withPage({}, async (first) => {
@@ -180,14 +165,6 @@ test("each of 70 history entries keeps its own run", () =>
     assert.ok(indexOf(await app.page.evaluate(() => history.state)) > indexOf(states.at(-1)));
   }));
 
-test("Back from another page of monscope restores the run", () =>
-  withPage({}, async (app) => {
-    await kill(await app.open(SANDBOX), "b");
-    await app.open("?scenario=cold-start&autoplay=0");
-    await app.page.goBack();
-    await expectKilled(await app.ready(), "b");
-  }));
-
 for (const [name, search] of Object.entries({
   "a link": `#s=${encodeURIComponent("monitors 5\nat 12s kill a")}&t=13400&autoplay=0`,
   "a story": "#scenario=leader-dies&t=12000&notes=wait",
@@ -203,7 +180,7 @@ for (const [name, search] of Object.entries({
       await reload(app);
       assert.deepEqual([await app.now(), await app.region.getAttribute("data-theme")], [20_100, theme]);
       await app.region.getByRole("tabpanel", { name: "Log" }).waitFor();
-      assert.equal(await app.page.evaluate(() => localStorage.getItem("monscope-last")), null);
+      assert.equal(await app.page.evaluate(() => localStorage.getItem("monscope-last-v2")), null);
       app.assertNoComplaints();
     }));
 }

@@ -178,13 +178,13 @@ export const STATES = [
     },
   },
   {
-    name: "a loop, and a run that was left",
+    name: "a loop, and an action in the past",
     part: ".time",
     enter: async (page) => {
       await page.openBreakpoints();
       await page.button("to here").click();
       for (const key of ["Escape", ",", "h"]) await page.region.press(key);
-      await page.button("Return to the previous run").waitFor();
+      await page.button(/^Undo: heal/).waitFor();
     },
   },
 ];

@@ -386,6 +386,29 @@ testFixture(FIRST_STORY, "the next visit resumes the story with its own notes", 
   await expectFirstStory(page, local["monscope-last"]);
 });
 
+const UNDO_HISTORY = "last-run-2/unreleased-history.json";
+
+testFixture(UNDO_HISTORY, "a tab resumes its run, and Undo goes back through each change", async (page, stored) => {
+  await reloadTab(page, stored);
+  await expectRun(page, { title: "The leader dies", at_ms: 9_000, down: ["d"] });
+  await page.button("Undo: kill mon.d").click();
+  await page.button("Undo: back to your own run").click();
+  await expectRun(page, { at_ms: 9249.889, down: ["e"] });
+  await page.button("Undo: kill mon.e").click();
+  await page.button("More tools").click();
+  await page.button("Undo: back to “Mine”").click();
+  assert.equal(await textBox(page).inputValue(), "title Mine\nmonitors 3 # typed");
+  for (const change of ["typing", "new settings"]) await page.button(`Undo: ${change}`).click();
+  await expectRun(page, { title: "Test cluster", at_ms: 10_000, down: ["a"] });
+});
+
+testFixture(UNDO_HISTORY, "the next visit resumes the story on hold", async (page, { local }) => {
+  await visit(page, { local });
+  await page.button("Your last run: The leader dies").click();
+  await expectRun(page, { at_ms: 9_000, down: ["d"] });
+  await page.button("Return to the story").waitFor();
+});
+
 /** The 32-bit FNV-1a hash. */
 const hash = (text) => Buffer.from(text).reduce((sum, byte) => Math.imul(sum ^ byte, 0x01000193) >>> 0, 0x811c9dc5);
 

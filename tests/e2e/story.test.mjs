@@ -164,7 +164,7 @@ test("an action through the API leaves the story without suspending its script",
 test("the first experiment puts the story on hold until Undo or Return, also after a reload", () =>
   withPage({}, async (page) => {
     const { story, goOn } = storyOf(page);
-    for (const [reloads, wayBack] of [[false, /^Undo/], [true, /^Undo/], [true, "Return to the story"]]) {
+    for (const [reloads, wayBack] of [[false, /^Undo/], [true, "Return to the story"]]) {
       await page.page.goto("about:blank");
       await page.open();
       await goOn.waitFor();

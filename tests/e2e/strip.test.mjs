@@ -259,7 +259,7 @@ test("it takes the page's colours while time stands still", () =>
     page.assertNoComplaints();
   }));
 
-test("acting in the past leaves the old run, which is offered back", () =>
+test("acting in the past discards the future, and Undo goes back to before the action", () =>
   withPage({}, async (page) => {
     const { strip, clock, keys } = await at(page, 30_000);
     await page.expectVerdict("mon.b leads in epoch 6");
@@ -272,8 +272,8 @@ test("acting in the past leaves the old run, which is offered back", () =>
     await keys.press("k");
     await page.expectMonitor("c", "down");
     assert.equal(await strip.getAttribute("aria-valuemax"), String(Math.floor(then * 1000)), "the future is open");
-    await page.button("Return to the previous run").click();
-    assert.equal(await clock(), 30);
+    await (await page.tool("Undo")).click();
+    assert.equal(await clock(), then);
     await page.expectMonitor("c", "peon");
     page.assertNoComplaints();
   }));

@@ -13,6 +13,7 @@ pub mod golden;
 pub mod random_faults;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod transcript;
+pub mod undo;
 
 use std::path::{Path, PathBuf};
 

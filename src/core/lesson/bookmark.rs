@@ -2,12 +2,12 @@
 
 use std::str::FromStr;
 
-use super::Lesson;
 use super::choice::{AnswerMatch, answer_texts, match_answer};
 use super::progress::text_occurrence;
 use super::task::{RunMoment, TaskAttempt};
+use super::{Lesson, Step};
 use crate::mon::Time;
-use crate::player::Player;
+use crate::player::{Player, UserActions};
 use crate::scenario::Scenario;
 
 const SEPARATOR: &str = ",";
@@ -17,6 +17,25 @@ const SOLVED_TASK_FIELD: &str = "solved";
 const SOLVED_AT_PREFIX: &str = "at=";
 /// Precedes the index of a step that opens on the feedback before its question.
 const FEEDBACK_PREFIX: &str = "feedback=";
+
+/// The learner's position in a story or lesson, apart from the time.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LessonState {
+    /// The answers and the task, as encoded by [`Lesson::bookmark`].
+    pub bookmark: String,
+    /// The questions that the learner has passed without choosing an answer.
+    pub skipped_questions: Vec<usize>,
+    pub looping_step: Option<usize>,
+    /// The time of the first step, if it was postponed until after the cluster's startup.
+    pub first_step_at: Option<Time>,
+}
+
+impl LessonState {
+    /// Whether the learner is working on a task, or has solved it.
+    pub fn is_in_task(&self) -> bool {
+        self.bookmark.split(SEPARATOR).any(|field| field == OPEN_TASK_FIELD || field == SOLVED_TASK_FIELD)
+    }
+}
 
 impl Lesson {
     /// Returns one comma-separated field per question or task: the chosen answer's index, the attempt's state, or an
@@ -43,31 +62,48 @@ impl Lesson {
         self.chosen(question_index).map(|answer| answer.to_string()).unwrap_or_default()
     }
 
-    /// Restores the state saved by [`Self::bookmark`]. Call this on a new lesson, before the player plays or seeks,
-    /// because an answer can change the run.
-    ///
-    /// Fields that do not match the scenario are ignored, because its author may have edited it.
-    pub fn resume(&mut self, bookmark: &str, player: &mut Player) {
-        self.restore_fields(bookmark, player);
-        self.restore_success(bookmark, player);
+    /// Returns the learner's position in the lesson.
+    pub fn state(&self, player: &Player) -> LessonState {
+        let skipped_answers = self.answers.iter().filter(|(_, answer)| answer.is_none());
+        let is_postponed = |step: &&Step| step.note.is_some_and(|note| player.scenario().notes[note].at != step.at);
+        LessonState {
+            bookmark: self.bookmark(player),
+            skipped_questions: skipped_answers.map(|(question_index, _)| *question_index).collect(),
+            looping_step: self.looping_step,
+            first_step_at: self.steps.first().filter(is_postponed).map(|step| step.at),
+        }
     }
 
-    /// Like [`Self::resume`], for a player of a [`Player::held_story`]. `run` is the saved [`Player::document`].
-    pub fn resume_run(&mut self, bookmark: &str, run: &Scenario, player: &mut Player) {
-        self.restore_fields(bookmark, player);
-
-        // The learner's actions put the story on hold, except in a task.
-        if self.task_attempt.is_some() {
-            player.replace_script(run);
-        } else {
-            player.resume_takeover(run);
+    /// Restores a lesson and the learner's actions on a new player. The player must not have moved yet, because an
+    /// answer can change the run.
+    ///
+    /// The parts of `state` that do not match the scenario are ignored, because its author may have edited it.
+    pub fn restore(state: &LessonState, actions: &UserActions, player: &mut Player) -> Self {
+        let mut lesson = Self::new(player.scenario());
+        for question_index in &state.skipped_questions {
+            lesson.answers.insert(*question_index, None);
         }
-        self.restore_success(bookmark, player);
+        if let Some(at) = state.first_step_at
+            && let Some(first_step) = lesson.steps.first_mut()
+        {
+            first_step.at = at;
+        }
+
+        lesson.restore_fields(&state.bookmark, player);
+        lesson.restore_actions(state, actions, player);
+        lesson
+    }
+
+    /// Returns to a state that differs from the current one only in the learner's actions and their consequences.
+    pub fn restore_actions(&mut self, state: &LessonState, actions: &UserActions, player: &mut Player) {
+        player.set_user_actions(actions);
+        self.entered_step = named_field(&state.bookmark, FEEDBACK_PREFIX);
+        self.looping_step = state.looping_step.filter(|step| *step < self.steps.len());
+        self.restore_success(&state.bookmark, player);
+        self.pause_at_unanswered_question(player);
     }
 
     fn restore_fields(&mut self, bookmark: &str, player: &mut Player) {
-        self.entered_step = named_field(bookmark, FEEDBACK_PREFIX);
-
         let scenario = player.scenario();
         for (question_index, field) in (0..scenario.questions.len()).zip(bookmark.split(SEPARATOR)) {
             if !scenario.is_task(question_index) {

@@ -26,7 +26,7 @@ mod tests;
 use std::collections::BTreeMap;
 
 pub use answers::{AnswerLabel, AnswerReport, Verdict, answer_labels, with_letter};
-pub use bookmark::adapt_bookmark;
+pub use bookmark::{LessonState, adapt_bookmark};
 pub(crate) use choice::answer_texts;
 pub use course::{LessonPath, lesson_names, pack_course};
 pub use goal_verdict::GoalVerdict;
@@ -80,7 +80,8 @@ pub enum Command {
 /// The playback changes that the caller must apply after a [`Command`]: first restart, then seek, then play.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// Whether to restart the run: create a player for `player.begun_anew(false)`, and pass it to [`Lesson::attach`].
+    /// Whether to restart the run: create a player for `player.rerun_scenario(false)`, and pass it to
+    /// [`Lesson::attach`].
     pub restart: bool,
     pub seek: Option<Time>,
     pub play: bool,

@@ -3,6 +3,7 @@
 use super::*;
 use crate::mon::MonId;
 use crate::player::Clock;
+use crate::player::UserActions;
 use crate::scenario::{gallery, parse};
 use crate::sim::Action;
 use crate::text::Lang;
@@ -37,6 +38,11 @@ struct Session {
     is_playing: bool,
 }
 
+fn resume(bookmark: &str, player: &mut Player) -> Lesson {
+    let state = LessonState { bookmark: bookmark.to_owned(), ..LessonState::default() };
+    Lesson::restore(&state, &player.user_actions(), player)
+}
+
 impl Session {
     fn new(text: &str) -> Self {
         let mut player = Player::new(parse(text).expect("a scenario"));
@@ -49,8 +55,8 @@ impl Session {
 
     /// Returns the session that the page would restore after a reload.
     fn reloaded(&self, scenario: Scenario) -> Self {
-        let (mut lesson, mut player) = (Lesson::new(&scenario), Player::new(scenario));
-        lesson.resume(&self.lesson.bookmark(&self.player), &mut player);
+        let mut player = Player::new(scenario);
+        let mut lesson = resume(&self.lesson.bookmark(&self.player), &mut player);
         lesson.skip_to(&mut player, self.player.now());
         player.seek(self.player.now());
         lesson.sync(&mut player);
@@ -246,8 +252,8 @@ fn a_reload_keeps_the_task() {
 #[test]
 fn an_invalid_bookmark_is_ignored() {
     for bookmark in ["", "9,-1", "task,solved,0", ",,,task", "\u{e9},1e3"] {
-        let Session { mut lesson, mut player, .. } = Session::new(QUIZ_LESSON);
-        lesson.resume(bookmark, &mut player);
+        let Session { mut player, .. } = Session::new(QUIZ_LESSON);
+        let lesson = resume(bookmark, &mut player);
         assert_eq!((lesson.bookmark(&player).as_str(), lesson.last_reachable()), ("", 1), "{bookmark}");
     }
 }
@@ -272,7 +278,9 @@ fn a_task_is_solved_only_by_allowed_actions() {
     session.play();
     assert_eq!(session.task_status(), "Not solved: this task does not allow the “Kill” action.");
     assert_eq!(session.lesson.take_reports(), []);
-    session.player.undo();
+    let undone_at = session.player.last_user_action().expect("an action").at;
+    session.player.set_user_actions(&UserActions::default());
+    session.player.seek(undone_at);
     assert_eq!(session.task_status(), "Open");
 
     session.send(Command::StartTask(2));

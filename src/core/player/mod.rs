@@ -1,7 +1,7 @@
 //! A headless scenario player: it steps, seeks, applies user actions, and checks the author's expectations.
 //!
 //! * `script`: the author's and the user's actions, merged in order.
-//! * `history`: seeking and keyframes.
+//! * `history`: seeking, keyframes, and changes to the past.
 //! * `rerun`: restarts a run with different settings.
 //! * `clock`: maps real time to virtual time.
 //! * `phases`: divides a run into election phases.
@@ -32,8 +32,6 @@ mod script;
 mod story;
 mod takeover;
 
-use std::sync::Arc;
-
 use crate::mon::{MonId, Rank, Span, Time};
 use crate::scenario::{By, ConceptSet, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
 use crate::sim::{Action, BadAction, Event, EventDetail, EventId, Trace, World};
@@ -43,12 +41,12 @@ use breakpoints::StopConditions;
 pub(crate) use breakpoints::rewrite_as_upper_bound;
 pub use clock::Clock;
 pub use expectations::{ExpectationStatus, Expectations};
-use history::abandoned_run::AbandonedRun;
 use history::keyframes::{History, Keyframe};
 pub use history::seek::{Target, is_mark};
 use leadership::LeaderHistory;
 pub use leadership::LeaderTerm;
 use script::Timeline;
+pub use script::UserActions;
 
 /// How long the last of several notes is shown. Every other note lasts until the next one.
 const LAST_NOTE_DURATION: Span = Span::from_secs(30);
@@ -64,7 +62,6 @@ pub struct Player {
     history: History,
     leader_history: LeaderHistory,
     stop_conditions: StopConditions,
-    abandoned_run: Option<AbandonedRun>,
     /// The furthest time that playback had reached before any backward seek.
     furthest_time: Time,
     expectations: Expectations,
@@ -87,7 +84,6 @@ impl Clone for Player {
             history: self.history.clone(),
             leader_history: self.leader_history.clone(),
             stop_conditions: self.stop_conditions.clone(),
-            abandoned_run: self.abandoned_run.clone(),
             furthest_time: self.furthest_time,
             expectations: self.expectations.clone(),
             version: self.version,
@@ -149,13 +145,7 @@ impl Player {
         }
 
         let now = self.now();
-        // Forking discards the user's later actions, so save them for `undo`.
-        let replaced = self.timeline.has_pending_user_actions().then(|| Arc::new(self.timeline.clone()));
         self.fork_run();
-        if replaced.is_some() {
-            self.timeline.replaced = replaced;
-        }
-
         self.prepare_user_action(now);
         let index = self.timeline.insert(Scripted { at: now, action, by: By::User });
         let event_id = self.world.act(&self.timeline.entries[index].action, index as u32, &mut self.trace)?;
@@ -244,6 +234,11 @@ impl Player {
     /// Returns all actions of the run in order, both the author's and the user's.
     pub fn script(&self) -> &[Scripted] {
         &self.timeline.entries
+    }
+
+    /// Returns the user's latest action. After a backward seek, it can be later than the current time.
+    pub fn last_user_action(&self) -> Option<&Scripted> {
+        self.timeline.entries.iter().rfind(|entry| entry.by == By::User)
     }
 
     /// Returns how many actions of [`Self::script`] have been applied.
@@ -420,48 +415,6 @@ impl Player {
         }
     }
 
-    // Undo
-
-    /// Returns the user's latest action, which [`Self::undo`] would revert. After a backward seek, it can be later than
-    /// the current time.
-    pub fn last_user_action(&self) -> Option<&Scripted> {
-        self.timeline.entries.iter().rfind(|entry| entry.by == By::User)
-    }
-
-    /// Reverts the user's latest action, restores any later actions that it discarded, and moves to just before it.
-    /// Returns `false` if there is none.
-    pub fn undo(&mut self) -> bool {
-        let Some(action_index) = self.timeline.entries.iter().rposition(|entry| entry.by == By::User) else {
-            return false;
-        };
-        self.go_to_just_before_action(action_index);
-
-        // The run is now just before the action, so discarding everything after this position removes the action.
-        // The saved timeline may belong to an earlier action, which is not being undone.
-        let replaced = self.timeline.replaced.clone().filter(|replaced| replaced.applied_count == action_index);
-        self.fork_run();
-        if let Some(replaced) = replaced {
-            self.timeline.restore(Arc::unwrap_or_clone(replaced));
-        }
-        self.finish_seek();
-        true
-    }
-
-    fn go_to_just_before_action(&mut self, action_index: usize) {
-        let action_time = self.timeline.entries[action_index].at;
-        self.restore_keyframe(|world, applied_count| world.now() <= action_time && applied_count <= action_index);
-
-        // Replay the earlier actions, and then the events that precede this one.
-        let is_due = |next_at: Option<Time>| next_at.is_some_and(|at| at <= action_time);
-        while self.timeline.applied_count < action_index && is_due(self.next_at()) {
-            self.process_next();
-        }
-        while self.timeline.applied_count == action_index && is_due(self.world.next_at()) && !self.is_full() {
-            self.process_next();
-        }
-        self.idle_until(action_time);
-    }
-
     // Replay and lookahead
 
     /// Replays an event from the nearest keyframe to capture the monitor's steps, and its state before and after.
@@ -524,7 +477,6 @@ impl Player {
             history: History::default(),
             leader_history: LeaderHistory::default(),
             stop_conditions: StopConditions::default(),
-            abandoned_run: None,
             furthest_time: Time::ZERO,
             expectations: Expectations::default(),
             version: 0,

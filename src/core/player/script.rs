@@ -1,10 +1,17 @@
 //! The merged list of the author's and the user's actions, and the current position in it.
 
-use std::sync::Arc;
-
 use super::takeover::Takeover;
 use crate::mon::Time;
 use crate::scenario::{By, Scenario, Scripted};
+
+/// What the user has added to a scenario. Together, the two determine a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct UserActions {
+    /// The actions, in execution order.
+    pub list: Vec<Scripted>,
+    /// The index in `list` of the action that has put the story on hold, if one has.
+    pub takeover: Option<usize>,
+}
 
 /// All actions of a run, in execution order.
 #[derive(Clone, Debug)]
@@ -15,13 +22,11 @@ pub(crate) struct Timeline {
     /// A counter that is incremented whenever `entries` is modified.
     pub(super) revision: u32,
     pub(super) takeover: Option<Takeover>,
-    /// The timeline just before the latest action that discarded later ones, for undo.
-    pub(super) replaced: Option<Arc<Self>>,
 }
 
 impl Timeline {
     pub(crate) fn new(scenario: &Scenario) -> Self {
-        Self { entries: scenario.timeline(), applied_count: 0, revision: 0, takeover: None, replaced: None }
+        Self { entries: scenario.timeline(), applied_count: 0, revision: 0, takeover: None }
     }
 
     pub(crate) fn next_at(&self) -> Option<Time> {
@@ -57,13 +62,45 @@ impl Timeline {
         self.entries.extend(pending_entries);
     }
 
-    pub(super) fn has_pending_user_actions(&self) -> bool {
-        self.entries[self.applied_count..].iter().any(|entry| entry.by == By::User)
+    pub(super) fn user_actions(&self) -> UserActions {
+        let is_by_user = |entry: &&Scripted| entry.by == By::User;
+        let index_in_list = |takeover: &Takeover| self.entries[..takeover.index].iter().filter(is_by_user).count();
+        UserActions {
+            list: self.entries.iter().filter(is_by_user).cloned().collect(),
+            takeover: self.takeover.as_ref().map(index_in_list),
+        }
     }
 
-    /// Replaces the entries with those of an earlier timeline, which must begin with the applied ones.
-    pub(super) fn restore(&mut self, earlier: Self) {
-        *self = Self { applied_count: self.applied_count, revision: self.revision + 1, ..earlier };
+    /// Replaces the user's entries. The caller must correct `applied_count` if an applied entry changes.
+    pub(super) fn set_user_actions(&mut self, actions: &UserActions) {
+        self.revision += 1;
+        if let Some(takeover) = self.takeover.take() {
+            self.entries.extend(takeover.suspended);
+        }
+
+        // An entry that stays keeps its place, because a scenario can order the actions of one instant in any way.
+        let mut new_entries = actions.list.iter().peekable();
+        let mut has_diverged = false;
+        self.entries.retain(|entry| {
+            if entry.by == By::Author {
+                return true;
+            }
+            has_diverged = has_diverged || new_entries.next_if_eq(&entry).is_none();
+            !has_diverged
+        });
+        self.entries.extend(new_entries.cloned());
+        self.entries.sort_by_cached_key(|entry| entry.at.as_micros());
+
+        if let Some(index_in_list) = actions.takeover {
+            self.suspend_after_user_action(index_in_list);
+        }
+    }
+
+    fn suspend_after_user_action(&mut self, index_in_list: usize) {
+        let mut user_indexes = (0..self.entries.len()).filter(|index| self.entries[*index].by == By::User);
+        let Some(index) = user_indexes.nth(index_in_list) else { return };
+        let suspended = self.entries.extract_if(index.., |entry| entry.by == By::Author).collect();
+        self.takeover = Some(Takeover { index, suspended });
     }
 
     /// Removes the user's pending actions, and keeps the author's, including those that they had suspended.
@@ -76,10 +113,6 @@ impl Timeline {
         // If the action that took over the story has been removed, the story resumes.
         if let Some(takeover) = self.takeover.take_if(|takeover| takeover.index >= applied_count) {
             self.entries.extend(takeover.suspended);
-        }
-        // Drop the timelines that were saved to undo the removed actions. Each links to the one saved before it.
-        while let Some(replaced) = self.replaced.take_if(|replaced| replaced.applied_count >= applied_count) {
-            self.replaced.clone_from(&replaced.replaced);
         }
     }
 }

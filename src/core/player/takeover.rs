@@ -2,7 +2,7 @@
 
 use super::Player;
 use crate::mon::{MonId, Time};
-use crate::scenario::{By, Change, Condition, Scenario, Scripted};
+use crate::scenario::{Change, Condition, Scenario, Scripted};
 use crate::sim::{Action, BadAction, EventId, Starts};
 
 #[derive(Clone, Debug)]
@@ -43,30 +43,6 @@ impl Player {
     pub fn is_comparison_on_hold(&self) -> bool {
         !self.scenario.compare.is_empty()
             && self.takeover_time().is_some_and(|at| self.scenario.changes_until(at).is_empty())
-    }
-
-    /// Returns the whole story if [`Self::document`] has only a part of it: the part that was played, if the story is
-    /// on hold, or the chosen answers of a lesson in which the user has acted.
-    pub fn held_story(&self) -> Option<Scenario> {
-        let has_left_lesson = self.user_action_count() > 0 && !self.scenario.questions.is_empty();
-        (has_left_lesson || self.takeover_time().is_some()).then(|| self.rerun_scenario(false))
-    }
-
-    /// Restores a saved takeover on a new player of the [`Self::held_story`]. `run` is the saved [`Self::document`].
-    pub fn resume_takeover(&mut self, run: &Scenario) {
-        // The saved run omits the suspended actions, so the takeover is assumed to follow the author's last one.
-        let index = run.script.iter().rposition(|entry| entry.by == By::Author).map_or(0, |index| index + 1);
-        let mut suspended = self.replace_script(run);
-        if let Some(first_action) = run.script.get(index) {
-            suspended.retain(|entry| entry.at > first_action.at);
-            self.timeline.takeover = Some(Takeover { index, suspended });
-        }
-    }
-
-    /// Gives a new player the actions of `run`, and returns those that it had.
-    pub(crate) fn replace_script(&mut self, run: &Scenario) -> Vec<Scripted> {
-        self.timeline.revision += 1;
-        std::mem::replace(&mut self.timeline.entries, run.script.clone())
     }
 }
 

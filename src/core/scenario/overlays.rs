@@ -35,7 +35,7 @@ impl Overlays {
 
     /// Returns the set with `overlay` added, or removed if it was present.
     #[must_use]
-    pub(crate) const fn toggled(self, overlay: Overlay) -> Self {
+    pub const fn toggled(self, overlay: Overlay) -> Self {
         Self(self.0 ^ overlay.bit())
     }
 

@@ -12,6 +12,8 @@ use std::rc::Rc;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_view::page_url::{Mode, PageUrl};
+use monscope_view::session::store::SavedPage;
+use monscope_view::session::{Command, HideScope};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -27,7 +29,7 @@ use super::dialogs::share::{EmbedDialog, ShareDialog};
 use super::dialogs::{help, notifications, share};
 use super::editor::use_editor;
 use super::experiments::Experiments;
-use super::navigation::{SavedRun, go_home, use_history};
+use super::navigation::{go_home, use_history};
 use super::panels::Panels;
 use super::panels::reference::ReferenceDialog;
 use super::panels::settings::SettingsView;
@@ -35,7 +37,7 @@ use super::phases::{EpisodeRow, PhaseButtons, PhaseSentence};
 use super::stage::announcements::LiveRegion;
 use super::stage::ring::Ring;
 use super::stage::{Stage, comparison, verdict};
-use super::state::{Change, Dialog, HideScope, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
+use super::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
 use super::story::{Course, PracticeView, PresenterText, Story};
 use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{SimulationBanner, Troubleshoot};
@@ -59,7 +61,7 @@ pub(crate) struct InitialState {
     /// Whether the run comes from storage rather than from the URL.
     pub is_restored: bool,
     /// The run saved on a previous visit, which the user can choose to resume.
-    pub last_run: Option<Rc<SavedRun>>,
+    pub last_run: Option<Rc<SavedPage>>,
     /// Dispatches UI changes from outside yew. Set on the first render.
     pub dispatcher: OnceCell<UseReducerDispatcher<UiState>>,
 }
@@ -389,7 +391,7 @@ fn use_hide_scope(page: &PageHandle) {
     };
 
     let run = page.run.clone();
-    use_effect_with(scope, move |scope| run.set_hide_scope(*scope));
+    use_effect_with(scope, move |scope| run.send(Command::SetHideScope(*scope)));
 }
 
 #[hook]

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use monscope_core::text::Phrase;
 use monscope_view::page_url::{Mode, PageUrl};
+use monscope_view::session::store::SavedPage;
 use monscope_view::wording::caption::{facts, title};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -12,7 +13,6 @@ use yew::prelude::*;
 use super::overlays;
 use crate::browser::{Icon, icon};
 use crate::dialogs::share;
-use crate::navigation::SavedRun;
 use crate::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page, use_run};
 use crate::widgets::{MenuButton, icon_button, link, menu_item, with_shortcut};
 use crate::{navigation, phrase};
@@ -45,7 +45,7 @@ pub(crate) struct TopBarProps {
     /// Whether a story or lesson is shown. If so, the bar omits the run's title, because the story has its own.
     pub in_story: bool,
     /// The run saved on a previous visit, which the user can choose to resume.
-    pub last_run: Option<Rc<SavedRun>>,
+    pub last_run: Option<Rc<SavedPage>>,
 }
 
 #[component]
@@ -69,7 +69,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     let switch_language = page.callback(move |page, _: MouseEvent| {
         spawn_local(navigation::switch_language(page.clone(), other_lang_tag, share::reload_url(page)));
     });
-    let resume_item = props.last_run.clone().map(|saved_run| resume_label_and_callback(page, saved_run));
+    let resume_item = props.last_run.clone().map(|saved_page| resume_label_and_callback(page, saved_page));
 
     // On a narrow screen, the More menu replaces the controls that have the class `wide`.
     html! {
@@ -131,9 +131,9 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     }
 }
 
-fn resume_label_and_callback(page: &PageHandle, saved_run: Rc<SavedRun>) -> (String, Callback<MouseEvent>) {
-    let label = phrase::NavLastRun.with("title", title(&saved_run.scenario, page.lang)).text(page.lang);
-    let onclick = page.callback(move |page, _| navigation::open_last_run(page, &saved_run));
+fn resume_label_and_callback(page: &PageHandle, saved_page: Rc<SavedPage>) -> (String, Callback<MouseEvent>) {
+    let label = phrase::NavLastRun.with("title", title(&saved_page.run.scenario, page.lang)).text(page.lang);
+    let onclick = page.callback(move |page, _| navigation::open_last_run(page, &saved_page));
     (label, onclick)
 }
 

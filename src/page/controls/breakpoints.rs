@@ -3,6 +3,7 @@
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::text::{Lang, Phrase};
+use monscope_view::session::Command;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
@@ -83,7 +84,7 @@ fn preset_buttons(page: &PageHandle, presets: &[String]) -> Html {
             .with_player(|player| player.breakpoints().iter().position(|breakpoint| breakpoint.text == condition));
         let label = breakpoint_label(&page.run, page.lang, &condition);
         let onclick = page.callback(move |page, _: MouseEvent| match index {
-            Some(index) => page.run.remove_breakpoint(index),
+            Some(index) => page.run.send(Command::RemoveBreakpoint(index)),
             None => {
                 page.add_breakpoint(&condition);
             }
@@ -137,7 +138,7 @@ pub(crate) fn view(page: &PageHandle) -> Html {
 fn custom_items(page: &PageHandle, presets: &[String]) -> Html {
     let render_item = |index: usize, condition: &str| {
         let remove_label = [page.lang.text(phrase::StopRemove), " ", condition].concat();
-        let on_remove = page.callback(move |page, _| page.run.remove_breakpoint(index));
+        let on_remove = page.callback(move |page, _| page.run.send(Command::RemoveBreakpoint(index)));
         let label = breakpoint_label(&page.run, page.lang, condition);
         html! { <li class="chip"><code>{ label }</code>{ icon_button(icon::CROSS, &remove_label, on_remove) }</li> }
     };

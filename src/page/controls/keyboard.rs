@@ -2,6 +2,7 @@
 
 use monscope_core::sim::Action;
 use monscope_view::page_url::Mode;
+use monscope_view::playback::PlaybackCommand;
 use monscope_view::source::{Direction, SkipUnit};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
@@ -114,7 +115,7 @@ fn handle_key(page: &PageHandle, press: &KeyPress<'_>) -> bool {
 fn handle_playback_key(run: &RunHandle, press: &KeyPress<'_>) -> bool {
     match press.key {
         " " => toggle_playback(run),
-        "Home" if press.target.tag_name() != "INPUT" => run.restart(),
+        "Home" if press.target.tag_name() != "INPUT" => run.play(PlaybackCommand::Restart),
         "." => run.skip(SkipUnit::Event, Direction::Forward),
         "," => run.skip(SkipUnit::Event, Direction::Back),
         "n" | "N" => run.skip_step(Direction::Forward),

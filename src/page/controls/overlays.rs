@@ -26,7 +26,7 @@ pub(super) fn menu_items(page: &PageHandle) -> Html {
             // Keep the click from reaching the menu, which would close and move the focus to its button.
             event.stop_propagation();
             if is_available {
-                page.run.toggle_overlay(overlay);
+                page.toggle_overlay(overlay);
             }
         });
         html! {

@@ -1,4 +1,4 @@
-//! Controls for the timeline's scale, breakpoints and loop, and for returning to an abandoned run.
+//! Controls for the timeline's scale, breakpoints and loop.
 
 use monscope_core::mon::Time;
 use monscope_core::text::{Phrase, tenths};
@@ -41,22 +41,10 @@ pub(crate) fn view(page: &PageHandle) -> Html {
     }
 }
 
-/// Renders the buttons in the timeline's corner: one stops looping, and the other returns to the run that the user
-/// abandoned.
+/// Renders the button in the timeline's corner that stops looping.
 pub(crate) fn corner_buttons(page: &PageHandle) -> Html {
-    let can_return = !page.run.is_recorded() && page.run.with_player(|player| player.has_abandoned_run());
     let end_loop_button = page.run.loop_range().map(|(from, to)| end_loop_button(page, from, to));
-
-    html! {
-        <div class="asides">
-            { for end_loop_button }
-            if can_return {
-                <button type="button" class="chip"
-                    onclick={page.callback(|page, _| page.run.return_to_abandoned_run())}>
-                    { page.lang.text(phrase::TimeLeft) }</button>
-            }
-        </div>
-    }
+    html! { <div class="asides">{ for end_loop_button }</div> }
 }
 
 fn end_loop_button(page: &PageHandle, from: Time, to: Time) -> Html {

@@ -1,11 +1,10 @@
 //! The row of tools below the cluster, and the hint for the active tool.
 
 use monscope_core::lesson::Phase;
-use monscope_core::mon::MonId;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
-use monscope_view::wording::action_text::{ActionForm, describe_action};
+use monscope_view::session;
 use yew::prelude::*;
 
 use crate::browser::host::focus;
@@ -102,7 +101,9 @@ pub(crate) fn Toolbar(props: &ToolbarProps) -> Html {
     // Make only one button reachable with Tab. The arrow keys move between the buttons.
     let tabbable_tool = common_tools.iter().find(|(tool, ..)| *tool == page.tool).or(common_tools.first());
     let tabbable_tool = tabbable_tool.map(|(tool, ..)| *tool);
-    let shows_undo = !props.in_story || page.shows_all_tools || page.last_action().is_some();
+    // Beside a story, Undo appears once it would restore the reader's own work in that story.
+    let has_own_change = matches!(page.last_change(), Some(session::Change::Action(_) | session::Change::Restart));
+    let shows_undo = !props.in_story || page.shows_all_tools || has_own_change;
 
     let on_key = |event: KeyboardEvent| focus(arrow_key_target(&event));
     // Moving the focus would close a monitor's menu before the tool could take that monitor.
@@ -192,7 +193,7 @@ fn message_list_button(page: &PageHandle) -> Html {
 
 fn undo_button(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let description = undo_description(page);
+    let description = page.undo_description();
     let aria_label = match &description {
         Some(description) => phrase::ToolUndoWhat.with("what", description).text(lang),
         None => lang.owned(phrase::ToolUndo),
@@ -210,17 +211,6 @@ fn undo_button(page: &PageHandle) -> Html {
             { icon::UNDO.view() }<span>{ lang.text(phrase::ToolUndo) }</span>
         </button>
     }
-}
-
-/// Describes what Undo would do, if anything.
-fn undo_description(page: &PageHandle) -> Option<String> {
-    let Some(last_action) = page.last_action() else {
-        return if page.is_editing() { None } else { page.previous_run_label() };
-    };
-
-    let scene = page.run.scene();
-    let name_of = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
-    Some(describe_action(&last_action, &name_of, ActionForm::Command, page.lang))
 }
 
 /// Renders the instructions for the active tool.

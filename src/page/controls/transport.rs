@@ -2,6 +2,7 @@
 
 use monscope_core::scenario::syntax::Number;
 use monscope_core::text::{Lang, Phrase};
+use monscope_view::playback::PlaybackCommand;
 use monscope_view::source::{Direction, SkipUnit};
 use monscope_view::stage::provenance::EvidenceLevel;
 use web_sys::{Element, HtmlInputElement};
@@ -77,7 +78,7 @@ fn time_menu(page: &PageHandle) -> Html {
     let lang = page.lang;
     let is_real_time = page.run.real_time_speed().is_some();
     let toggle_real_time = page.callback(move |page, _| {
-        page.run.set_real_time_speed((!is_real_time).then_some(REAL_TIME_SPEED_MILLI));
+        page.run.play(PlaybackCommand::SetRealTimeSpeed((!is_real_time).then_some(REAL_TIME_SPEED_MILLI)));
         page.run.set_clock(|clock| clock.uses_slow_motion = false);
     });
 
@@ -165,7 +166,7 @@ fn event_buttons(page: &PageHandle, play_button: Option<Html>) -> Html {
     let step = |name, key, icon, action| playback_button(page, "icon-only", name, key, icon, action);
     html! {
         <div class="moves">
-            { step(phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
+            { step(phrase::TimeRestart, "Home", icon::START, |run| run.play(PlaybackCommand::Restart)) }
             if page.run.is_recorded() {
                 { step(phrase::TimePrevious, "B", icon::PREVIOUS, |run| run.skip_step(Direction::Back)) }
             }

@@ -46,7 +46,7 @@ fn message_items(page: &PageHandle, field: &Rc<EditorField>, draft: &Draft, chec
     let mut items: Vec<Html> = errors.into_iter().map(|error| render_problem(page, field, error, None)).collect();
 
     if page.storage.is_standalone()
-        && let Some(warning) = page.editor.privacy_warning()
+        && let Some(warning) = page.draft_privacy_warning()
     {
         items.push(html! { <li class="warning"><span>{ page.lang.text(warning) }</span></li> });
     }

@@ -216,7 +216,7 @@ fn option_id(index: usize) -> String {
 fn use_text_sync(controller: &Controller, text: &Rc<str>) {
     let shown_draft_id = use_mut_ref(|| None);
     let controller = controller.clone();
-    use_effect_with((text.clone(), controller.page.editor.draft_id()), move |(text, draft_id)| {
+    use_effect_with((text.clone(), controller.page.draft_id()), move |(text, draft_id)| {
         let previous_draft_id = shown_draft_id.replace(Some(*draft_id));
         let is_same_draft = previous_draft_id == Some(*draft_id);
         controller.field.sync_text(text, is_same_draft);

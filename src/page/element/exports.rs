@@ -5,6 +5,9 @@ use monscope_core::input::{read, read_object};
 use monscope_core::player::api::calls::{Answer, Call, Problem};
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::text::Lang;
+use monscope_view::episodes::episode_views;
+use monscope_view::playback::PlaybackCommand;
+use monscope_view::session::Session;
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, ShadowRoot};
 
@@ -97,7 +100,7 @@ impl Run {
             None => from_js(document).and_then(|object| read_object(&object)),
         };
         let scenario = scenario.map_err(|error| to_js(&Problem::new(&error, Lang::En)))?;
-        Ok(Self { run: RunHandle::without_comparison(scenario), lang: Lang::En })
+        Ok(Self { run: RunHandle::new(Session::headless(scenario)), lang: Lang::En })
     }
 
     fn answer(&self, name: &str, argument: &JsValue) -> Result<Answer, DocError> {
@@ -119,7 +122,9 @@ impl Run {
     pub fn call(&self, method: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
         // Episodes are not a `Call`, because their text comes from the view layer.
         if method == "episodes" {
-            return Ok(to_js(&self.run.episode_views(self.lang)));
+            self.run.play(PlaybackCommand::AnalyzeEpisodes);
+            let episodes = self.run.phases(|phases, player| episode_views(&phases.episodes, player, self.lang));
+            return Ok(to_js(&episodes));
         }
 
         match self.answer(method, argument) {

@@ -4,6 +4,7 @@ pub(crate) mod attributes;
 pub(crate) mod events;
 pub(crate) mod exports;
 pub(crate) mod figure;
-pub(crate) mod input;
+pub(crate) mod initial_run;
+mod input;
 mod root;
 pub(crate) mod startup;

@@ -4,7 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::num::NonZeroU32;
 use std::rc::Rc;
 
-use monscope_core::lesson::adapt_bookmark;
+use monscope_core::lesson;
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Call, Problem};
 use monscope_core::scenario::links::share_link::read_valid_lines;
@@ -12,19 +12,22 @@ use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Line};
-use monscope_view::learn::practice::Practice;
 use monscope_view::page_url::{PageUrl, StoryStart};
+use monscope_view::playback::PlaybackCommand;
+use monscope_view::session::store::SavedPage;
+use monscope_view::session::{Command, Opening, Start};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::html;
 
 use super::attributes::ElementConfig;
 use super::events::ElementEvents;
+use super::initial_run::{continue_history, open_run, restore_after_reload, restore_run};
 use super::root::Root;
 use crate::app::{App, InitialState};
 use crate::browser::{StorageHandle, prefers_reduced_motion};
 use crate::dialogs::share;
-use crate::navigation::{EntryState, RunStore, SavedRun, example_change, open_url};
+use crate::navigation::{EntryState, RunStore, example_change};
 use crate::phrase;
 use crate::stage::ring::Ring;
 use crate::state::case::CaseChange;
@@ -58,9 +61,10 @@ impl Page {
         let handover = if standalone { EntryState::take_handover() } else { String::new() };
         let storage = StorageHandle::new(standalone, &handover);
         let mut bookmark = EntryState::current().lesson_bookmark;
-        let saved_run = restore_after_reload(&mut config, &mut bookmark, &storage);
-        let is_restored = saved_run.is_some();
-        let requested_view = saved_run.as_ref().map_or(View::for_mode(config.url.requested_mode()), SavedRun::view);
+        let saved_page = restore_after_reload(&mut config, &mut bookmark, &storage);
+        let changed_page = saved_page.as_ref().filter(|saved_page| saved_page.is_changed);
+        let is_restored = changed_page.is_some();
+        let requested_view = View::for_mode(changed_page.map_or(config.url.requested_mode(), |page| page.options.mode));
 
         let mut ui = initial_ui(&config, lang, requested_view, &storage);
         ui.editor = EditorHandle::new(&storage, requested_config.url.text.clone());
@@ -68,21 +72,23 @@ impl Page {
         if requested_config.url.opens_first_screen(standalone) {
             ui.first_screen = FirstScreen::Reduced;
         }
-        let (mut scenario, text) = read_scenario(&mut config).map_err(|error| Problem::new(&error, lang))?;
-        let (default_start, notice) = prepare_document(&mut scenario, lang);
-        // After a reload, the notice has already been shown.
-        if !is_restored {
-            ui.notice = notice;
-            offer_for_diagnosis(&config, &scenario, text, &mut ui);
-        }
+
+        let (run, should_play) = if let Some(saved_page) = changed_page {
+            restore_run(saved_page, &mut ui)
+        } else {
+            let (scenario, default_start) =
+                read_document(&mut config, &mut ui).map_err(|error| Problem::new(&error, lang))?;
+            match &saved_page {
+                Some(saved_page) => restore_run(saved_page, &mut ui),
+                None => open_run(scenario, &config, bookmark, default_start, requested_view),
+            }
+        };
         if requested_view == View::Troubleshoot
             && let Some(change) = example_change(&config.url, &ui.case)
         {
             ui.case.apply(change);
         }
 
-        let run = create_run(scenario, &config, saved_run.as_ref(), &bookmark, &mut ui);
-        let should_play = open_url(&config.url, &run, default_start, standalone, requested_view == View::Run);
         select_from_url(&config.url, &run, &mut ui);
         let ring = Ring::new(container, &run, lang).ok_or_else(|| cannot_render_error(lang))?;
         prepend_errors(&config.errors, &mut ui);
@@ -90,18 +96,15 @@ impl Page {
 
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.report_errors(&config.errors);
-        let has_saved_moment = config.url.at != requested_config.url.at;
         if let Some(preview_ms) = preview_ms
-            && !has_saved_moment
+            && saved_page.is_none()
         {
             catch_up_with_preview(&run, preview_ms);
         }
 
-        if standalone {
-            if ui.view == View::Run {
-                open_practice(&config, &run, &mut ui);
-            }
-            SavedRun::offer_previous_for_undo(&storage, &run);
+        continue_history(&run, &config, &mut ui);
+        if standalone && ui.view == View::Run {
+            open_practice(&config, &run, &mut ui);
         }
         let autoplay = should_play && !run.is_practicing();
         let last_run = if is_restored { None } else { last_run_to_offer(&requested_config, &storage) };
@@ -165,11 +168,9 @@ impl Page {
         let url = &config.url;
         let (default_start, notice) = prepare_document(&mut scenario, self.lang());
 
-        let run = self.run();
-        run.show_recording(None);
-        run.load(scenario);
+        let src = url.src.as_deref().map(Into::into);
+        self.run().send(Command::Reset(Box::new(Opening { scenario, src, start: Start::Paused(Time::ZERO) })));
         self.initial_state.ui.editor.set_source(url.text.clone());
-        run.set_src(url.src.as_deref().map(Into::into));
 
         self.dispatch(Change::RunLoaded);
         self.dispatch(Change::Notice(notice));
@@ -186,23 +187,21 @@ impl Page {
 
         run.set_autoplay_disabled(new.autoplay == Some(false));
         if new.speed_milli != old.speed_milli {
-            run.set_real_time_speed(new.speed_milli);
+            run.play(PlaybackCommand::SetRealTimeSpeed(new.speed_milli));
         }
 
         let start_time = new.at.or(new_run_start).unwrap_or(Time::ZERO);
         if (is_new_run && start_time > Time::ZERO) || new.at != old.at {
-            run.story().skip_questions_before(start_time);
-            run.go_to(start_time);
+            run.send(Command::SeekPastQuestions((start_time, None)));
         } else if is_new_run && run.story().has_questions() {
-            run.story().go_to_first_step();
+            run.story().send(lesson::Command::GoTo(0));
         }
 
         if is_new_run || new.autoplay != old.autoplay {
             run.set_playing(config.url.should_autoplay(config.standalone) && !prefers_reduced_motion());
         }
         if new.waits_at_notes != old.waits_at_notes {
-            run.story().set_pauses_at_notes(config.url.story_start(config.standalone).map(|_| Time::ZERO));
-            run.refresh();
+            run.send(Command::SetPausesAtNotes(config.url.story_start(config.standalone).is_some()));
         }
     }
 
@@ -224,36 +223,6 @@ impl Page {
     }
 }
 
-/// Makes `config` and the lesson's `bookmark` open what the page showed before a reload. Returns the saved run, unless
-/// the URL opens it anyway.
-fn restore_after_reload(
-    config: &mut ElementConfig,
-    bookmark: &mut String,
-    storage: &StorageHandle,
-) -> Option<SavedRun> {
-    let mut saved_run = SavedRun::load_after_reload(storage)?;
-    config.url.theme = saved_run.theme.unwrap_or(config.url.theme);
-    let url_scenario = config.scenario().ok();
-
-    if !saved_run.is_changed {
-        // The file at `src` may have been edited since. Practice has its own bookmark.
-        let has_same_run = url_scenario.as_ref() == Some(&saved_run.scenario);
-        if has_same_run && saved_run.view() == View::Run && EntryState::current().practice_bookmark.is_empty() {
-            config.url = saved_run.with_position(&config.url);
-        }
-        if !has_same_run && let Some(lesson) = &url_scenario {
-            *bookmark = adapt_bookmark(bookmark, &saved_run.scenario, lesson);
-        }
-        return None;
-    }
-
-    if let Some(lesson) = url_scenario {
-        saved_run.translate(lesson);
-    }
-    config.url = saved_run.page_options(&config.url);
-    Some(saved_run)
-}
-
 /// Returns the UI state that the options ask for.
 fn initial_ui(config: &ElementConfig, lang: Lang, view: View, storage: &StorageHandle) -> UiState {
     let url = &config.url;
@@ -271,6 +240,15 @@ fn initial_ui(config: &ElementConfig, lang: Lang, view: View, storage: &StorageH
 /// Whether the options ask for a story that goes through its notes by itself.
 fn advances_automatically(ElementConfig { url, standalone, .. }: &ElementConfig) -> bool {
     url.story_start(*standalone) == Some(StoryStart::Paused) && url.should_autoplay(*standalone)
+}
+
+/// Returns the scenario to open and its default start time, and shows the remarks about it.
+fn read_document(config: &mut ElementConfig, ui: &mut UiState) -> Result<(Scenario, Time), DocError> {
+    let (mut scenario, text) = read_scenario(config)?;
+    let (default_start, notice) = prepare_document(&mut scenario, ui.lang);
+    ui.notice = notice;
+    offer_for_diagnosis(config, &scenario, text, ui);
+    Ok((scenario, default_start))
 }
 
 /// Returns the scenario to open, and its text unless only part of that could be parsed.
@@ -298,30 +276,6 @@ fn offer_for_diagnosis(config: &ElementConfig, scenario: &Scenario, text: Option
     }
 }
 
-/// Creates the run at its start, with the progress and the simulation that the page had before a reload.
-fn create_run(
-    scenario: Scenario,
-    config: &ElementConfig,
-    saved_run: Option<&SavedRun>,
-    bookmark: &str,
-    ui: &mut UiState,
-) -> RunHandle {
-    let run = RunHandle::new(scenario);
-    if let Some(SavedRun { scenario, held_story: Some(story), .. }) = saved_run {
-        run.story().load_saved(scenario, Some(story), bookmark);
-    } else if config.standalone {
-        run.story().restore_bookmark(bookmark);
-    }
-
-    if let Some(saved_run) = saved_run {
-        for change in saved_run.case_changes(&run) {
-            ui.case.apply(change);
-        }
-    }
-    run.set_real_time_speed(config.url.speed_milli);
-    run
-}
-
 fn select_from_url(options: &PageUrl, run: &RunHandle, ui: &mut UiState) {
     share::apply_selection(options, run, ui);
     if run.seek_progress().is_some() {
@@ -347,7 +301,7 @@ fn catch_up_with_preview(run: &RunHandle, preview_ms: f64) {
 }
 
 /// Returns the run from a previous visit, which only the front page offers to resume.
-fn last_run_to_offer(config: &ElementConfig, storage: &StorageHandle) -> Option<Rc<SavedRun>> {
+fn last_run_to_offer(config: &ElementConfig, storage: &StorageHandle) -> Option<Rc<SavedPage>> {
     let is_front_page = config.url.story_start(config.standalone) == Some(StoryStart::Playing);
     if is_front_page { RunStore(storage).last_run().map(Rc::new) } else { None }
 }
@@ -364,7 +318,8 @@ fn render_app(container: &HtmlElement, initial_state: &Rc<InitialState>) -> Opti
 /// Resumes Practice after a reload, or starts it if the URL asks for it.
 fn open_practice(config: &ElementConfig, run: &RunHandle, ui: &mut UiState) {
     let EntryState { index, practice_bookmark, .. } = EntryState::current();
-    let has_resumed = run.resume_practice(&practice_bookmark);
+    run.send(Command::ResumePractice(practice_bookmark.clone()));
+    let has_resumed = run.is_practicing();
     // The page has written this history entry before, and Practice was not running then.
     let was_stopped = index.is_some() && practice_bookmark.is_empty();
     if has_resumed || was_stopped || !config.url.opens_practice {
@@ -372,10 +327,8 @@ fn open_practice(config: &ElementConfig, run: &RunHandle, ui: &mut UiState) {
     }
 
     let from = config.url.at.unwrap_or_default();
-    let has_started = run.start_practice(|player| Practice::new(player, ui.selected, from));
-    if !has_started {
-        let refusal = ui.lang.plain(run.with_player(Practice::refusal));
-        ui.notice.get_or_insert_default().lines.push(refusal);
+    if let Err(reason) = run.try_send(Command::StartPractice(ui.selected, from)) {
+        ui.notice.get_or_insert_default().lines.push(reason.line(ui.lang));
     }
 }
 

@@ -18,6 +18,7 @@ use monscope_view::figure::links::LinkAttributes;
 use monscope_view::figure::planner::{Plan, Planner};
 use monscope_view::figure::spec::FigureSpec;
 use monscope_view::figure::subject::Subject;
+use monscope_view::playback::PlaybackCommand;
 use yew::Callback;
 
 use crate::browser::prefers_reduced_motion;
@@ -386,7 +387,7 @@ impl Controller {
         if let Some(start) = start {
             self.restore(&start);
         }
-        self.run.apply_planned(&cue.actions, end.phases.clone());
+        self.run.update_figure(|playback| playback.apply_planned(&cue.actions, end.phases.clone()));
         if self.run.now() != cue.start {
             self.seek(cue.start);
         }
@@ -414,7 +415,7 @@ impl Controller {
     }
 
     fn restore(&self, position: &FigurePosition) {
-        self.run.restore(position.player.clone(), position.phases.clone());
+        self.run.update_figure(|playback| playback.restore(position.player.clone(), position.phases.clone()));
     }
 
     /// Seeks synchronously, unlike `RunHandle::go_to`, so that the caller can apply an action at the new time
@@ -442,7 +443,7 @@ impl Controller {
             self.run.phases(|phases, player| clip.time_lapse(player, phases, end, self.lang))
         };
 
-        self.run.set_time_lapse(time_lapse);
+        self.run.play(PlaybackCommand::SetTimeLapse(time_lapse));
         self.playback.set(Some(playback));
         self.resume();
     }
@@ -476,7 +477,7 @@ impl Controller {
         let mut note_times = self.run.with_player(|player| clip.note_times(player)).into_iter();
         if self.run.is_playing() {
             let next_stop = note_times.find(|at| *at > now).map_or(end, |at| at.min(end));
-            self.run.stop_at(next_stop);
+            self.run.play(PlaybackCommand::StopAt(next_stop));
         } else if now >= end {
             self.finish(playback);
         } else if note_times.any(|at| at == now) {

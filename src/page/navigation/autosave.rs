@@ -1,19 +1,20 @@
 //! Saves the run of a history entry whenever it changes, and its position when the user leaves it.
 
-use monscope_core::lesson::Lesson;
 use monscope_core::player::Player;
-use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::scenario::{By, Overlays, Scenario};
+use monscope_core::scenario::links::page_options::{MonRef, Panel};
+use monscope_core::scenario::{Overlays, Scenario};
+use monscope_core::sim::EventId;
 use monscope_diagnosis::troubleshoot::cluster_key;
 use monscope_view::page_url::{Mode, PageUrl};
+use monscope_view::session::store::{SavedPage, StoredHistory};
+use monscope_view::session::{SavedRun, SavedSession, Session};
 use monscope_view::storage::{Policy, Work};
 
 use super::current_mode;
 use super::last_run::LastRunClaim;
 use super::run_store::RunStore;
-use super::saved_run::SavedRun;
 use crate::browser::{address, site};
-use crate::state::{PageHandle, View};
+use crate::state::{PageHandle, Revision, View};
 use crate::troubleshoot::is_real_cluster;
 
 /// How the run of a new history entry came about.
@@ -34,9 +35,11 @@ pub(super) struct Autosave {
     url_scenario: Option<Scenario>,
     /// A snapshot of the run. Taken after each render, because the run is already replaced when a route change is
     /// detected.
-    pub(super) run: SavedRun,
-    /// The revision at which `run.scenario` was copied. The scenario is too large to copy on each render.
-    scenario_revision: Option<(u32, u32)>,
+    pub(super) saved_page: SavedPage,
+    /// The scenario that replays the snapshot's run.
+    pub(super) scenario: Scenario,
+    /// The revision of the snapshot. The run is too large to copy on each render.
+    revision: Option<Revision>,
     /// Whether the run may contain data from a real cluster.
     is_private: bool,
     last_run: LastRunClaim,
@@ -47,20 +50,22 @@ impl Autosave {
         let mut autosave = Self {
             index,
             url_scenario,
-            run: SavedRun { url: address::current_url(), view: page.view, ..SavedRun::default() },
-            scenario_revision: None,
+            saved_page: SavedPage { url: address::current_url(), ..SavedPage::default() },
+            scenario: Scenario::default(),
+            revision: None,
             is_private: false,
             last_run: LastRunClaim::default(),
         };
+        autosave.saved_page.options.mode = page.view.mode();
         autosave.take_snapshot(page);
 
         let store = RunStore(&page.storage);
         if source != RunSource::New && autosave.can_be_last_run() {
-            autosave.last_run = LastRunClaim::for_restored_run(store, &autosave.run);
+            autosave.last_run = LastRunClaim::for_restored_run(store, &autosave.saved_page);
         }
         match source {
             RunSource::Browser => autosave.save_position(page),
-            RunSource::Revisited => store.save_entry(index, &autosave.run, autosave.policy(page)),
+            RunSource::Revisited => store.save_entry(index, &autosave.saved_page, autosave.policy(page)),
             RunSource::New => autosave.save_change(page),
         }
         autosave
@@ -69,13 +74,14 @@ impl Autosave {
     /// Takes a new snapshot, and saves it if the run has changed.
     pub(super) fn update(&mut self, page: &PageHandle) {
         let was_private = self.is_private;
+        let old_draft = self.saved_page.run.draft.clone();
         let old_scenario = self.take_snapshot(page);
 
-        let has_new_run = old_scenario.as_ref().is_some_and(|old| !is_same_run(old, &self.run.scenario));
-        if has_new_run || (self.is_private && !was_private) {
+        let has_new_run = old_scenario.as_ref().is_some_and(|old| !is_same_run(old, &self.scenario));
+        if has_new_run || self.is_private != was_private {
             self.save_change(page);
-        } else if old_scenario.is_some() {
-            // Only an overlay has changed.
+        } else if old_scenario.is_some() || self.saved_page.run.draft != old_draft {
+            // Only an overlay or the text has changed.
             self.save_position(page);
         }
     }
@@ -83,22 +89,34 @@ impl Autosave {
     /// Saves the latest snapshot. Unlike a change, that does not make it the last run.
     pub(super) fn save_position(&mut self, page: &PageHandle) {
         let store = RunStore(&page.storage);
-        store.update_entry(self.index, &self.run, self.is_private);
-        self.last_run.update(store, &self.run);
+        store.update_entry(self.index, &self.saved_page, self.is_private);
+        self.last_run.update(store, &self.saved_page);
     }
 
-    pub(super) fn save_on_unload(&mut self, page: &PageHandle) {
-        self.save_position(page);
-        RunStore(&page.storage).save_unloaded_run(&self.run, self.is_private);
+    /// Saves the history for the tab's next page.
+    pub(super) fn save_history(&self, page: &PageHandle) {
+        let mut session = page.run.with_session(|session| Some(session.saved())).unwrap_or_default();
+        // Back returns to a run that only its URL has opened, so Undo need not.
+        if session.history.last().is_none() && !self.saved_page.is_changed {
+            session = SavedSession::default();
+        }
+
+        let mut derived_cluster_keys = page.case.derived_cluster_keys.clone();
+        derived_cluster_keys.sort_unstable();
+        derived_cluster_keys.dedup();
+        derived_cluster_keys.retain(|key| session.runs().any(|run| cluster_key(&run.scenario) == *key));
+
+        let is_private = |run: &SavedRun| run.is_private || is_real_cluster(page, &run.scenario);
+        RunStore(&page.storage).save_history(StoredHistory { session, derived_cluster_keys }, is_private);
     }
 
     fn save_change(&mut self, page: &PageHandle) {
         let store = RunStore(&page.storage);
         let policy = self.policy(page);
-        store.save_entry(self.index, &self.run, policy);
+        store.save_entry(self.index, &self.saved_page, policy);
 
         if self.can_be_last_run() {
-            self.last_run.replace(store, &self.run, policy.work);
+            self.last_run.replace(store, &self.saved_page, policy.work);
         } else {
             self.last_run.release(store);
         }
@@ -106,46 +124,55 @@ impl Autosave {
 
     /// Returns the previous scenario if the snapshot has another one.
     fn take_snapshot(&mut self, page: &PageHandle) -> Option<Scenario> {
+        let old_scenario = self.copy_run(page);
         let run = &page.run;
-        let mut old_scenario = None;
-        let revision = Some((run.revision().loads, run.revision().history));
-        if self.scenario_revision != revision {
-            self.scenario_revision = revision;
-            let scenario = run.with_player(Player::replay_scenario);
-            self.run.held_story = run.with_player(Player::held_story);
-            self.run.is_changed = self.url_scenario.as_ref() != Some(&scenario);
-            if scenario != self.run.scenario {
-                old_scenario = Some(std::mem::replace(&mut self.run.scenario, scenario));
-            }
-        }
+        let saved_page = &mut self.saved_page;
+        saved_page.run.moment = run.target_moment();
 
         // The Learn list also saves the run that it hides.
         self.is_private = current_mode(page) == Mode::Troubleshoot
-            || page.editor.is_private()
-            || is_real_cluster(page, &self.run.scenario);
-        self.run.is_derived = page.case.derived_cluster_keys.contains(&cluster_key(&self.run.scenario));
+            || run.session_is(Session::is_private)
+            || is_real_cluster(page, &self.scenario);
+        saved_page.is_derived = page.case.derived_cluster_keys.contains(&cluster_key(&self.scenario));
+        saved_page.simulation_label = page.case.simulation_label(run.revision().loads).map(str::to_owned);
+        saved_page.theme = Some(page.theme);
 
-        let (at, events) = run.target_moment();
-        self.run.src = run.src().map(|src| src.to_string());
-        self.run.simulation_label = page.case.simulation_label(run.revision().loads).map(str::to_owned);
-        self.run.lesson_bookmark = run.story().with_lesson(Lesson::bookmark);
-        self.run.theme = Some(page.theme);
-        self.run.position = PageUrl {
-            at: Some(at),
-            events,
-            autoplay: Some(run.is_playing()),
+        // The selection in a report or in a second run has other ids.
+        let selects_in_run = page.view == View::Run && !page.inspects_second;
+        saved_page.options = PageUrl {
+            mode: saved_page.options.mode,
             speed_milli: run.real_time_speed(),
-            waits_at_notes: Some(run.story().pauses_at_notes()),
             panel: Panel::from_name(page.tab),
             ..PageUrl::default()
         };
+        if selects_in_run {
+            saved_page.options.mon = page.selected_monitor().map(|mon| MonRef::Name(page.name(mon)));
+            let followed_event = if page.follows_events { run.revision().explained_event } else { None };
+            saved_page.options.event = page.selected_event.or(followed_event).map(EventId::get);
+        }
         old_scenario
+    }
+
+    /// Copies the run if a command may have changed it. Returns the previous scenario if there is another one now.
+    fn copy_run(&mut self, page: &PageHandle) -> Option<Scenario> {
+        let revision = page.run.revision();
+        let old_revision = self.revision.replace(revision);
+        if old_revision.is_none_or(|old| old.commands != revision.commands) {
+            self.saved_page.run = page.run.with_session(|session| Some(session.saved_run())).unwrap_or_default();
+        }
+        if old_revision.is_some_and(|old| old.history == revision.history) {
+            return None;
+        }
+
+        let scenario = page.run.with_player(Player::replay_scenario);
+        self.saved_page.is_changed = self.url_scenario.as_ref() != Some(&scenario);
+        if scenario == self.scenario { None } else { Some(std::mem::replace(&mut self.scenario, scenario)) }
     }
 
     /// Whether the entry shows a run that its URL does not open.
     fn has_own_run(&self) -> bool {
-        let is_url_run = self.url_scenario.as_ref().is_some_and(|other| is_same_run(other, &self.run.scenario));
-        self.run.view == View::Run && !is_url_run
+        let is_url_run = self.url_scenario.as_ref().is_some_and(|other| is_same_run(other, &self.scenario));
+        self.saved_page.options.mode.is_none() && !is_url_run
     }
 
     /// Data from a real cluster must not outlive the tab. An exported web page has no front page to offer the run.
@@ -154,7 +181,7 @@ impl Autosave {
     }
 
     fn policy(&self, page: &PageHandle) -> Policy {
-        let has_actions = self.run.scenario.script.iter().any(|entry| entry.by == By::User);
+        let has_actions = !self.saved_page.run.actions.list.is_empty();
         // A draft is saved separately, and a report can make its simulations again.
         let has_other_source = page.is_editing() || page.is_previewing_draft() || self.is_private;
         let is_work = self.has_own_run() && (has_actions || !has_other_source);

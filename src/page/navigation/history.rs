@@ -10,6 +10,7 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::stable_hash;
 use monscope_view::page_url::{Mode, PageUrl, Symptom};
+use monscope_view::session::Command;
 use monscope_view::wording::caption::title;
 use wasm_bindgen::JsValue;
 use web_sys::{EventTarget, History, window};
@@ -18,7 +19,7 @@ use yew::prelude::*;
 use super::autosave::{Autosave, RunSource, without_overlays};
 use super::entry_state::{EntryState, top_level_history};
 use super::run_store::RunStore;
-use super::{current_mode, requests_editor, restore_saved_run, shown_example, with_mode, with_step};
+use super::{current_mode, requests_editor, restore_page, shown_example, with_mode, with_step};
 use crate::browser::address;
 use crate::phrase;
 use crate::state::{EDITOR_TAB, FirstScreen, PageHandle, View, sandbox_scenario};
@@ -142,7 +143,7 @@ impl HistoryEntry {
     /// Saves the latest snapshot, before another entry takes the place of this one.
     fn leave(&mut self, page: &PageHandle) {
         self.autosave.save_position(page);
-        EARLIER_RUNS.with_borrow_mut(|hashes| hashes.push(run_hash(&self.autosave.run.scenario)));
+        EARLIER_RUNS.with_borrow_mut(|hashes| hashes.push(run_hash(&self.autosave.scenario)));
     }
 
     /// Puts the current step of a story into the URL.
@@ -151,7 +152,7 @@ impl HistoryEntry {
         let step_time = story.step_time();
         let is_paused_or_looping = !page.run.is_playing() || story.with_lesson(|lesson, _| lesson.is_looping());
         let is_at_step = (story.is_followed() && is_paused_or_looping) || story.is_task_open();
-        if page.view != View::Run || !is_at_step || self.autosave.run.is_changed || step_time == self.step_time {
+        if page.view != View::Run || !is_at_step || self.autosave.saved_page.is_changed || step_time == self.step_time {
             return;
         }
 
@@ -212,7 +213,7 @@ impl HistoryEntry {
     fn replace_url(&mut self, page: &PageHandle, url: &PageUrl, history: &History) {
         // Ignore errors: browsers refuse very frequent updates, and the story's next step writes the URL again.
         let _ = history.replace_state_with_url(&self.written_state.to_js(), "", Some(&address::for_url(url)));
-        self.autosave.run.url = address::current_url();
+        self.autosave.saved_page.url = address::current_url();
         // A saved run is restored only at its own URL.
         self.autosave.save_position(page);
     }
@@ -302,7 +303,7 @@ fn listen_for_navigation(page: &PageHandle) -> Option<[EventListener; 3]> {
     Some([
         // The browser can discard a hidden tab without another event.
         listen(&document, "visibilitychange", save_current_entry),
-        listen(&window, "pagehide", on_page_hide),
+        listen(&window, "pagehide", save_current_entry),
         listen(&window, "popstate", on_pop_state),
     ])
 }
@@ -324,19 +325,13 @@ fn is_scenario_from_cli(page: &PageHandle) -> bool {
     page.view == View::Run && has_no_case && address::current_url().open_token.is_some()
 }
 
+/// Saves the run's position and the history, because the page may be about to go away.
 pub(super) fn save_current_entry(page: &PageHandle) {
-    with_updated_autosave(page, Autosave::save_position);
-}
-
-fn on_page_hide(page: &PageHandle) {
-    with_updated_autosave(page, Autosave::save_on_unload);
-}
-
-fn with_updated_autosave(page: &PageHandle, save: fn(&mut Autosave, &PageHandle)) {
     CURRENT_ENTRY.with_borrow_mut(|entry| {
         if let Some(entry) = entry {
             entry.autosave.update(page);
-            save(&mut entry.autosave, page);
+            entry.autosave.save_position(page);
+            entry.autosave.save_history(page);
         }
     });
 }
@@ -344,10 +339,10 @@ fn with_updated_autosave(page: &PageHandle, save: fn(&mut Autosave, &PageHandle)
 /// Handles Back and Forward. Reloads the page if the entry is unknown, as after the user edits the fragment.
 fn on_pop_state(page: &PageHandle) {
     let written_state = EntryState::current();
-    let saved_run = written_state.index.and_then(|index| RunStore(&page.storage).entry(index));
-    let saved_run = saved_run.filter(|saved_run| saved_run.url == address::current_url());
-    let (Some(index), Some(saved_run)) = (written_state.index, saved_run) else {
-        page.finish_typing();
+    let saved_page = RunStore(&page.storage).entry(&written_state);
+    let saved_page = saved_page.filter(|saved_page| saved_page.url == address::current_url());
+    page.finish_typing();
+    let (Some(index), Some(saved_page)) = (written_state.index, saved_page) else {
         save_current_entry(page);
         written_state.reload(&page.storage, None);
         return;
@@ -360,14 +355,15 @@ fn on_pop_state(page: &PageHandle) {
         earlier_reseeded_src = entry.reseeded_src;
     }
 
-    restore_saved_run(page, &saved_run, &written_state.lesson_bookmark);
-    let has_resumed = page.run.resume_practice(&written_state.practice_bookmark);
-    if !has_resumed && !written_state.practice_bookmark.is_empty() && address::current_url().opens_practice {
+    restore_page(page, &saved_page, Command::Revisit);
+    page.run.send(Command::ResumePractice(written_state.practice_bookmark.clone()));
+    let has_lost_practice = !written_state.practice_bookmark.is_empty() && !page.run.is_practicing();
+    if has_lost_practice && address::current_url().opens_practice {
         // The bookmark is from an earlier version of the exercise, which had other questions.
         page.start_practice(None, Time::ZERO);
     }
 
-    let url_scenario = (!saved_run.is_changed).then(|| page.run.with_player(Player::replay_scenario));
+    let url_scenario = (!saved_page.is_changed).then(|| page.run.with_player(Player::replay_scenario));
     let mut entry = HistoryEntry { written_state, ..HistoryEntry::new(page, index, url_scenario, RunSource::Browser) };
     if entry.reseeded_src.is_none() {
         entry.reseeded_src = earlier_reseeded_src;

@@ -1,9 +1,9 @@
 //! Maintains *Your last run*, which all tabs share. It belongs to the history entry that last changed its run.
 
+use monscope_view::session::store::SavedPage;
 use monscope_view::storage::{Policy, Work};
 
 use super::run_store::RunStore;
-use super::saved_run::SavedRun;
 
 /// What one history entry has stored as the last run.
 #[derive(Default)]
@@ -16,25 +16,25 @@ pub(super) struct LastRunClaim {
 }
 
 impl LastRunClaim {
-    /// Claims the last run if it is the same as `run`, which the page has restored.
-    pub(super) fn for_restored_run(store: RunStore<'_>, run: &SavedRun) -> Self {
-        let is_same_run = store.last_run().is_some_and(|last_run| last_run.scenario == run.scenario);
+    /// Claims the last run if it is the run of `page`, which has been restored.
+    pub(super) fn for_restored_run(store: RunStore<'_>, page: &SavedPage) -> Self {
+        let is_same_run = store.last_run().is_some_and(|last_run| last_run.run.is_same_run(&page.run));
         Self { text: if is_same_run { store.last_run_text() } else { None }, ..Self::default() }
     }
 
-    /// Makes `run`, which the user has just changed, the last run.
-    pub(super) fn replace(&mut self, store: RunStore<'_>, run: &SavedRun, work: Option<Work>) {
+    /// Makes the run of `page`, which the user has just changed, the last run.
+    pub(super) fn replace(&mut self, store: RunStore<'_>, page: &SavedPage, work: Option<Work>) {
         if !self.is_current(store) {
             self.replaced_text = store.last_run_text();
             self.replaced_policy = store.last_run_policy().unwrap_or_default();
         }
-        self.write(store, run, work);
+        self.write(store, page, work);
     }
 
-    /// Saves a new position of `run`, if that is still the last run.
-    pub(super) fn update(&mut self, store: RunStore<'_>, run: &SavedRun) {
+    /// Saves a new position of the run, if that is still the last run.
+    pub(super) fn update(&mut self, store: RunStore<'_>, page: &SavedPage) {
         if self.is_current(store) {
-            self.write(store, run, store.last_run_policy().and_then(|policy| policy.work));
+            self.write(store, page, store.last_run_policy().and_then(|policy| policy.work));
         }
     }
 
@@ -50,8 +50,8 @@ impl LastRunClaim {
         self.text.is_some() && self.text == store.last_run_text()
     }
 
-    fn write(&mut self, store: RunStore<'_>, run: &SavedRun, work: Option<Work>) {
-        self.text = Some(run.to_text());
+    fn write(&mut self, store: RunStore<'_>, page: &SavedPage, work: Option<Work>) {
+        self.text = Some(page.to_json());
         store.set_last_run_text(self.text.clone(), Policy { work, is_private: false });
     }
 }

@@ -5,17 +5,16 @@ mod entry_state;
 mod history;
 mod last_run;
 mod open;
+mod restore;
 mod run_store;
-mod saved_run;
 
-use monscope_core::lesson::Lesson;
-use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::Lang;
 use monscope_view::learn::practice::Practice;
 use monscope_view::page_url::{Mode, PageUrl, Symptom};
+use monscope_view::session::store::SavedPage;
+use monscope_view::session::{Command, SavedRun};
 
 use super::browser::{address, prefers_reduced_motion, site};
 use super::state::{Change, FirstScreen, PageHandle, SANDBOX_START, View, sandbox_scenario};
@@ -23,8 +22,8 @@ use super::{story, troubleshoot};
 pub(crate) use entry_state::EntryState;
 pub(crate) use history::use_history;
 pub(crate) use open::{example_change, go_home, open_url};
+pub(crate) use restore::{case_changes, load_history, load_reloaded_page};
 pub(crate) use run_store::RunStore;
-pub(crate) use saved_run::SavedRun;
 
 pub(crate) fn current_mode(page: &PageHandle) -> Mode {
     match page.view {
@@ -66,69 +65,43 @@ fn open_sandbox(page: &PageHandle) {
         return;
     }
 
-    let is_sandbox_run = |scenario: &Scenario| {
+    let is_sandbox_run = |SavedRun { scenario, .. }: &SavedRun| {
         !scenario.has_steps() && !Practice::is_exercise(scenario) && !troubleshoot::is_real_cluster(page, scenario)
     };
-    if page.run.restore_latest(is_sandbox_run) {
-        page.dispatch(Change::RunLoaded);
-    } else {
+    if !page.reopen_latest(is_sandbox_run) {
         page.open(sandbox_scenario(), SANDBOX_START);
     }
 }
 
 /// Opens the run from a previous visit. Undo brings back the current one.
-pub(crate) fn open_last_run(page: &PageHandle, saved_run: &SavedRun) {
-    page.run.remember();
-    restore_saved_run(page, saved_run, &saved_run.lesson_bookmark);
+pub(crate) fn open_last_run(page: &PageHandle, saved_page: &SavedPage) {
+    restore_page(page, saved_page, Command::Reopen);
 }
 
-/// Restores a saved run and its position. `lesson_bookmark` is empty if the run is not a lesson.
-fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str) {
-    let run = &page.run;
-    let PageUrl { at, events, autoplay, .. } = saved_run.position;
-    let at = at.unwrap_or_default();
-    run.stop_practice();
+/// Restores a saved run with `command`, and the view that showed it.
+fn restore_page(page: &PageHandle, saved_page: &SavedPage, command: fn(Box<SavedRun>) -> Command) {
+    let view = View::for_mode(saved_page.options.mode);
+    let recording = page.run.recording();
+    let mut run = saved_page.run.clone();
+    run.is_playing &= view == View::Run && !prefers_reduced_motion();
+    let (at, _) = run.moment;
 
-    if saved_run.view == View::Troubleshoot {
+    page.return_to_run(command(Box::new(run)));
+    page.run.send(Command::SkipStartupBefore(at));
+    if view == View::Troubleshoot {
+        page.run.show_recording(recording);
         if let Some(change) = example_change(&address::current_url(), &page.case) {
             page.dispatch(Change::Case(change));
         }
-    } else {
-        run.show_recording(None);
     }
 
-    load_unless_current(page, saved_run, lesson_bookmark, at);
-    for change in saved_run.case_changes(run) {
+    for change in case_changes(saved_page, &page.run) {
         page.dispatch(Change::Case(change));
     }
-    page.dispatch(Change::View(saved_run.view));
-
-    if saved_run.view != View::Troubleshoot {
-        run.story().skip_questions_before(at);
-        run.go_to_moment(at, events);
+    page.dispatch(Change::View(view));
+    if view == View::Run && requests_editor(&saved_page.url) {
+        page.edit_run();
     }
-    run.set_playing(autoplay == Some(true) && saved_run.view == View::Run && !prefers_reduced_motion());
-    if saved_run.view == View::Run && requests_editor(&saved_run.url) {
-        page.edit_run(saved_run.is_changed);
-    }
-}
-
-/// Loads the scenario and story of `saved_run`, which will open at `at`, unless the page already has them.
-fn load_unless_current(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str, at: Time) {
-    let run = &page.run;
-    let pauses_at_notes = saved_run.position.waits_at_notes == Some(true);
-    let is_loaded = run.with_player(Player::replay_scenario) == saved_run.scenario
-        && run.story().with_lesson(Lesson::bookmark) == lesson_bookmark
-        && run.story().pauses_at_notes() == pauses_at_notes;
-    if is_loaded {
-        return;
-    }
-
-    run.story().set_pauses_at_notes(pauses_at_notes.then_some(Time::ZERO));
-    run.story().load_saved(&saved_run.scenario, saved_run.held_story.as_ref(), lesson_bookmark);
-    run.story().skip_startup_before(at);
-    run.set_src(saved_run.src.as_deref().map(Into::into));
-    page.dispatch(Change::RunLoaded);
 }
 
 fn requests_editor(url: &PageUrl) -> bool {
@@ -181,6 +154,9 @@ fn url_for_reload(page: &PageHandle, translated_src: Option<String>, mut link: P
         (Mode::Learn, View::Run, src) if has_actions && site::is_top_level() && !page.run.is_practicing() => {
             PageUrl { src: src.or(current.src), ..current }
         }
+        // A link would describe the same run in other terms, and so add an entry to the history. An `open` URL would
+        // open its file again.
+        (Mode::Sandbox, View::Run, _) if site::is_top_level() && current.open_token.is_none() => current,
         // A link to the current moment would show every part.
         (Mode::Learn, View::Run, _) if page.first_screen == FirstScreen::Reduced => current,
         (Mode::Learn, View::Run, Some(src)) => {
@@ -198,7 +174,7 @@ fn url_for_reload(page: &PageHandle, translated_src: Option<String>, mut link: P
         (Mode::Troubleshoot, View::Run, _) if page.is_editing() => current,
         // On disk, the case is not stored, but an exported cluster can be read again.
         _ if site::is_on_disk() && current.src.is_some() => current,
-        // Write only the mode to the URL, to keep evidence private. The case is restored from session storage.
+        // Write only the mode to the URL, to keep evidence private. The case comes from storage or the handover.
         _ => with_mode(current.presentation_only(), page),
     }
 }

@@ -1,9 +1,10 @@
 //! Opens what a URL names: when the page starts, and when the user clicks the logo.
 
-use monscope_core::lesson::LessonPath;
+use monscope_core::lesson::{self, LessonPath};
 use monscope_core::mon::Time;
 use monscope_core::scenario::gallery;
 use monscope_view::page_url::{PageUrl, StoryStart};
+use monscope_view::session::{Command, Opening, Session, Start};
 use wasm_bindgen_futures::spawn_local;
 
 use super::open_mode;
@@ -26,29 +27,30 @@ pub(crate) fn open_url(
     let story = run.story();
     let story_start = url.story_start(is_standalone);
     let default_start = if url.is_empty_sandbox() { SANDBOX_START } else { default_start };
-    // If playback is not allowed, `skip_startup` seeks straight to the first note.
+    // If playback is not allowed, a story opens at its first note.
     // The first screen hides everything that would move before that note.
     let is_first_screen = url.opens_first_screen(is_standalone);
     let may_play = is_shown && !is_first_screen && (story_start.is_none() || !prefers_reduced_motion());
     let mut should_play = !is_first_screen && url.should_autoplay(is_standalone);
 
-    run.set_src(url.src.as_deref().map(Into::into));
     if let Some(at) = url.at {
         if is_standalone && story_start.is_some() {
-            story.skip_startup_before(at);
+            run.send(Command::SkipStartupBefore(at));
         }
-        story.skip_questions_before(at);
-        run.go_to_moment(at, url.events);
+        run.send(Command::SeekPastQuestions((at, url.events)));
     } else if default_start > Time::ZERO {
         run.go_to(default_start);
     } else if url.skips_startup(is_standalone)
-        && let Some(plays_lead_in) = story.skip_startup(may_play)
+        && let Some(lead_in) = run.with_session(Session::lead_in)
     {
+        let plays_lead_in = may_play && run.session_is(Session::can_play_lead_in);
+        run.send(Command::SkipStartupBefore(lead_in.start));
+        run.go_to(if plays_lead_in { lead_in.start } else { lead_in.first_note_at });
         should_play |= plays_lead_in;
     } else if story_start == Some(StoryStart::Paused) || story.has_questions() {
-        story.go_to_first_step();
+        story.send(lesson::Command::GoTo(0));
     }
-    story.set_pauses_at_notes(story_start.map(|_| Time::ZERO));
+    run.send(Command::SetPausesAtNotes(story_start.is_some()));
 
     // A lesson plays only if `autoplay` was set explicitly.
     should_play && (!story.has_questions() || url.autoplay.is_some())
@@ -97,12 +99,10 @@ fn replace_run(page: &PageHandle, url: &PageUrl) {
     let (default_start, _) = troubleshoot::prepare_document(&mut scenario, page.lang);
     let mon = url.mon.as_ref().and_then(|mon| mon.find(&scenario).ok());
 
-    page.run.show_recording(None);
-    page.run.replace(scenario);
+    page.load(Opening { scenario, src: url.src.as_deref().map(Into::into), start: Start::Paused(Time::ZERO) });
     let is_standalone = true;
     let is_shown = View::for_mode(url.mode) == View::Run;
     let should_play = open_url(url, &page.run, default_start, is_standalone, is_shown);
-    page.dispatch(Change::RunLoaded);
     page.dispatch(Change::CollapseWhy);
     page.dispatch(Change::Case(CaseChange::DocumentLoaded { stays_in_run_view: url.prefers_run_view(), text: None }));
 

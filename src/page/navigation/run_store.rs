@@ -1,41 +1,54 @@
-//! Where runs are stored: one for each history entry, one for the tab's next page, and the last that the user changed.
+//! Where runs are stored: one for each entry of the browser's history, the tab's undo history, and the last run that
+//! the user changed.
 
 use monscope_core::text::stable_hash;
-use monscope_view::storage::{Area, LAST_RUN_KEY, Policy};
+use monscope_view::session::SavedRun;
+use monscope_view::session::store::{SavedPage, StoredHistory, TabHistory};
+use monscope_view::storage::{Area, FORMER_LAST_RUN_KEY, LAST_RUN_KEY, Policy};
 
-use super::saved_run::SavedRun;
-use crate::browser::{StorageHandle, site};
+use super::EntryState;
+use crate::browser::{BrowserBackend, StorageHandle, site};
 
 /// The start of the session storage key of a history entry, which its index follows.
-const ENTRY_KEY_PREFIX: &str = "monscope-entry";
-/// The session storage key of the run that was shown when the page was last unloaded.
-const UNLOADED_RUN_KEY: &str = "monscope-run";
+const ENTRY_KEY_PREFIX: &str = "monscope-entry-v2";
+/// The start of that key in format 1.
+const FORMER_ENTRY_KEY_PREFIX: &str = "monscope-entry";
+/// The session storage key of the run in format 1 that was shown when the page was last unloaded.
+const FORMER_UNLOADED_RUN_KEY: &str = "monscope-run";
+/// The number of keys that the earliest releases reused in turn for all history entries.
+const FORMER_ENTRY_KEY_COUNT: u32 = 64;
 /// The number of history entries whose runs are kept. WebKit has up to 100 entries in a tab, and other browsers 50.
 const MAX_ENTRIES: usize = 100;
-/// The number of keys that earlier releases reused in turn for all history entries.
-const FORMER_ENTRY_KEY_COUNT: u32 = 64;
 
 #[derive(Clone, Copy)]
 pub(crate) struct RunStore<'a>(pub &'a StorageHandle);
 
-impl RunStore<'_> {
-    pub(super) fn entry(self, index: u32) -> Option<SavedRun> {
-        let former_key = || scoped_key(&format!("{UNLOADED_RUN_KEY}-{}", index % FORMER_ENTRY_KEY_COUNT));
-        self.load_from_tab(&entry_key(index)).or_else(|| self.load_from_tab(&former_key()))
+impl<'a> RunStore<'a> {
+    /// Loads the page of the history entry that has `state`.
+    pub(super) fn entry(self, state: &EntryState) -> Option<SavedPage> {
+        let index = state.index?;
+        let keys = [
+            entry_key(ENTRY_KEY_PREFIX, index),
+            entry_key(FORMER_ENTRY_KEY_PREFIX, index),
+            scoped_key(&format!("{FORMER_UNLOADED_RUN_KEY}-{}", index % FORMER_ENTRY_KEY_COUNT)),
+        ];
+        keys.iter().find_map(|key| self.load_from_tab(key, Some(state)))
     }
 
-    pub(super) fn save_entry(self, index: u32, run: &SavedRun, policy: Policy) {
-        self.0.set(Area::Session, &entry_key(index), run.to_text(), policy);
+    pub(super) fn save_entry(self, index: u32, page: &SavedPage, policy: Policy) {
+        self.0.set(Area::Session, &entry_key(ENTRY_KEY_PREFIX, index), page.to_json(), policy);
     }
 
     /// Saves a new position of an entry's run. That is never worth a warning of its own.
-    pub(super) fn update_entry(self, index: u32, run: &SavedRun, is_private: bool) {
-        let work = self.0.unstored_policy(Area::Session, &entry_key(index)).and_then(|policy| policy.work);
-        self.save_entry(index, run, Policy { work, is_private });
+    pub(super) fn update_entry(self, index: u32, page: &SavedPage, is_private: bool) {
+        let policy = self.0.unstored_policy(Area::Session, &entry_key(ENTRY_KEY_PREFIX, index));
+        self.save_entry(index, page, Policy { work: policy.and_then(|policy| policy.work), is_private });
     }
 
     pub(super) fn remove_entry(self, index: u32) {
-        self.0.remove(Area::Session, &entry_key(index));
+        for prefix in [ENTRY_KEY_PREFIX, FORMER_ENTRY_KEY_PREFIX] {
+            self.0.remove(Area::Session, &entry_key(prefix, index));
+        }
     }
 
     /// Removes the entries that a new one at `index` pushes out of the browser's history: the later and the oldest.
@@ -54,28 +67,33 @@ impl RunStore<'_> {
 
     /// Returns the indexes of the saved entries, in ascending order.
     fn entry_indexes(self) -> Vec<u32> {
-        let prefix = scoped_key(ENTRY_KEY_PREFIX) + "-";
-        let keys = self.0.keys(Area::Session);
-        let mut indexes: Vec<u32> = keys.iter().filter_map(|key| key.strip_prefix(&prefix)?.parse().ok()).collect();
+        let prefixes = [ENTRY_KEY_PREFIX, FORMER_ENTRY_KEY_PREFIX].map(|prefix| scoped_key(prefix) + "-");
+        let index_of = |key: &String| prefixes.iter().find_map(|prefix| key.strip_prefix(prefix)?.parse().ok());
+        let mut indexes: Vec<u32> = self.0.keys(Area::Session).iter().filter_map(index_of).collect();
         indexes.sort_unstable();
+        indexes.dedup();
         indexes
     }
 
-    pub(super) fn unloaded_run(self) -> Option<SavedRun> {
-        self.load_from_tab(&scoped_key(UNLOADED_RUN_KEY))
+    pub(super) fn former_unloaded_page(self, state: Option<&EntryState>) -> Option<SavedPage> {
+        self.load_from_tab(&scoped_key(FORMER_UNLOADED_RUN_KEY), state)
     }
 
-    pub(super) fn save_unloaded_run(self, run: &SavedRun, is_private: bool) {
-        let key = scoped_key(UNLOADED_RUN_KEY);
-        // If the write fails, an older run must not take the place of this one.
-        self.0.remove(Area::Session, &key);
-        if run.is_changed {
-            self.0.set(Area::Session, &key, run.to_text(), Policy { work: None, is_private });
-        }
+    pub(super) fn history(self) -> Option<StoredHistory> {
+        if self.0.owns_tab() { self.tab_history().load() } else { None }
     }
 
-    pub(crate) fn last_run(self) -> Option<SavedRun> {
-        SavedRun::parse(&self.last_run_text()?)
+    pub(super) fn save_history(self, history: StoredHistory, is_private: impl Fn(&SavedRun) -> bool) {
+        self.tab_history().save(history, is_private);
+    }
+
+    fn tab_history(self) -> TabHistory<'a, BrowserBackend> {
+        TabHistory { storage: self.0, key_suffix: scoped_key("") }
+    }
+
+    pub(crate) fn last_run(self) -> Option<SavedPage> {
+        let text = self.last_run_text().or_else(|| self.0.get(Area::Local, &scoped_key(FORMER_LAST_RUN_KEY)))?;
+        SavedPage::parse(&text, None)
     }
 
     pub(super) fn last_run_text(self) -> Option<String> {
@@ -96,16 +114,23 @@ impl RunStore<'_> {
     }
 
     /// Reads from session storage, except in a frame, because all frames of a tab share it.
-    fn load_from_tab(self, key: &str) -> Option<SavedRun> {
+    fn load_from_tab(self, key: &str, state: Option<&EntryState>) -> Option<SavedPage> {
         if !self.0.owns_tab() {
             return None;
         }
-        SavedRun::parse(&self.0.get(Area::Session, key)?)
+
+        let lesson_bookmark = state.map(|state| state.lesson_bookmark.as_str());
+        let mut page = SavedPage::parse(&self.0.get(Area::Session, key)?, lesson_bookmark)?;
+        // The entry's state is written after every answer, so it can be newer.
+        if let Some(state) = state {
+            page.run.practice.take_if(|practice| practice.bookmark != state.practice_bookmark);
+        }
+        Some(page)
     }
 }
 
-fn entry_key(index: u32) -> String {
-    format!("{}-{index}", scoped_key(ENTRY_KEY_PREFIX))
+fn entry_key(prefix: &str, index: u32) -> String {
+    format!("{}-{index}", scoped_key(prefix))
 }
 
 /// Gives each local or exported file its own keys, because the same parameters open other content in each of them.

@@ -52,17 +52,17 @@ fn use_scroll_to_end(page: &PageHandle, root: &NodeRef, current: Option<&Episode
 fn WhyView() -> Html {
     let page = &use_page();
     use_refresh(page);
-    let follows_events = use_state_eq(|| false);
-    let shows_details = *follows_events || page.selected_event.is_some();
+    let dispatcher = page.ui.dispatcher();
+    use_effect_with((), move |()| move || dispatcher.dispatch(Change::FollowEvents(false)));
+    let shows_details = page.follows_events || page.selected_event.is_some();
     let mut episodes = recent_episodes(page);
     let current = episodes.pop();
     let root = use_node_ref();
     use_scroll_to_end(page, &root, current.as_ref(), shows_details);
 
     let on_follow_events = |is_following: bool| {
-        let follows_events = follows_events.setter();
         page.callback(move |page, ()| {
-            follows_events.set(is_following);
+            page.dispatch(Change::FollowEvents(is_following));
             page.dispatch(Change::SelectEvent(None));
         })
     };

@@ -8,6 +8,7 @@ use monscope_core::scenario::ConceptSet;
 use monscope_core::text::{Lang, Line};
 use monscope_view::draw::glyph;
 use monscope_view::episodes::captions;
+use monscope_view::playback::PlaybackCommand;
 use monscope_view::timeline::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -87,7 +88,7 @@ fn phase_button(run: &RunHandle, bar: &PhaseBar, index: usize, segment: PhaseSeg
     html! {
         <button key={index} type="button" {class} title={full_label}
             aria-current={is_current.then_some("step")}
-            onclick={move |_| run.go_to_phase(segment)}>
+            onclick={move |_| run.play(PlaybackCommand::GoToPhase(segment))}>
             { phase_icon(segment.kind) }<b class={color}>{ label }</b>
             if let Some(duration_text) = duration_text { { " " }<span>{ duration_text }</span> }
         </button>

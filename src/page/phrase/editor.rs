@@ -35,7 +35,6 @@ monscope_core::phrases! {
     EditorExpectations = "Expectations that hold: {count} of {all}.",
     EditorChecking = "Checking…",
     EditorTabOnly = "For privacy, this draft is kept only until you close the tab.",
-    EditorRefused = "The change was not applied. Fix the errors in the Scenario tab first.",
     EditorLeft = "This is a new run. To return to your text, open the Scenario tab and choose it under Drafts.",
     EditorSyntax = "Syntax",
     EditorHelpIntro = "Write one statement per line, or use the buttons below the cluster. Tab accepts a suggestion, \

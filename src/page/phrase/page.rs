@@ -51,6 +51,9 @@ monscope_core::phrases! {
     ToolPartition = "Partition",
     ToolUndo = "Undo",
     ToolUndoWhat = "Undo: {what}",
+    UndoSettings = "new settings",
+    UndoTyping = "typing",
+    UndoStoryRestart = "back to your own run",
     ToolTip = "{tool} ({key}): {what}",
     TipKey = "{what} ({key})",
     HintSelect = "Click a monitor, link or message to see its actions. To select several monitors, drag a loop around \
@@ -66,7 +69,7 @@ monscope_core::phrases! {
     HintExit = "Click a monitor to make it leave the quorum.",
     HintEnter = "Click a monitor that has exited to make it rejoin the quorum.",
     HintHeal = "Heals every link.",
-    HintUndo = "Undoes your last action.",
+    HintUndo = "Undoes your last change.",
     HintFlights = "Lists the messages in flight, what each will do, and the actions you can take.",
     HintCancel = "Cancel",
 
@@ -97,7 +100,6 @@ monscope_core::phrases! {
     TimeSlowDown = "slow down",
     TimeWhileFlying = " for messages",
     TimeEnd = "no more events",
-    TimeLeft = "Return to the previous run",
     TimeSection = "looping {from} to {to} s",
     TimeSectionEnd = "End the loop",
     TimeStopped = "stopped: {what}",

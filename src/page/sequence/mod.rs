@@ -11,6 +11,7 @@ use monscope_core::text::Lang;
 use monscope_view::draw::Shape;
 use monscope_view::draw::svg::{element, tenths};
 use monscope_view::panels::sequence::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds};
+use monscope_view::playback::PlaybackCommand;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -206,8 +207,7 @@ fn on_row_activate(
             expanded_events.set(toggled_events);
         }
 
-        run.set_playing(false);
-        run.go_to_moment(target.at, (!target.is_gap).then_some(target.event));
+        run.play(PlaybackCommand::PauseAt((target.at, (!target.is_gap).then_some(target.event))));
         if let Ok(event) = target.event.try_into() {
             on_select.emit(EventId(event));
         }

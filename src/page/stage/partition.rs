@@ -1,6 +1,7 @@
 //! The buttons of a network partition: Heal on the dividing line, and the caption of each side.
 
 use monscope_core::sim::Action;
+use monscope_view::playback::PlaybackCommand;
 use monscope_view::stage::partition::{PartitionControls, SideControl};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -40,10 +41,10 @@ pub(super) fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
     let on_heal = page.callback(heal);
     let side_button = |side: &SideControl| {
         let member = side.member;
+        let onclick = page.callback(move |page, _| page.run.play(PlaybackCommand::FollowPartition(member)));
         html! {
             <button type="button" class="side-caption" aria-label={side.name.clone()} title={side.name.clone()}
-                aria-pressed={side.is_followed.to_string()}
-                onclick={page.callback(move |page, _| page.run.follow_side(member))}></button>
+                aria-pressed={side.is_followed.to_string()} {onclick}></button>
         }
     };
     // Stop propagation, so that pressing a button does not also select a message or start a lasso.

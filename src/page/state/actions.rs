@@ -1,13 +1,12 @@
-//! User commands: applying and undoing actions, and opening scenarios.
+//! User commands: applying actions, and opening scenarios.
 
 use monscope_core::mon::{MonId, State, Time};
 use monscope_core::scenario::gallery::Entry;
-use monscope_core::scenario::{Scenario, gallery};
+use monscope_core::scenario::{Overlay, Scenario, gallery};
 use monscope_core::sim::{Action, How};
 use monscope_core::text::{Line, LocalizedText};
-use monscope_view::learn::practice::Practice;
+use monscope_view::session::{Command, Opening, Start};
 use monscope_view::stage::menu;
-use monscope_view::wording::caption::title;
 
 use super::PageHandle;
 use super::ui_state::{Change, FirstScreen, Menu, Tool, View};
@@ -17,10 +16,10 @@ use crate::phrase;
 impl PageHandle {
     /// Adds a breakpoint, or shows why it is refused. Returns whether it was added.
     pub(crate) fn add_breakpoint(&self, text: &str) -> bool {
-        let result = self.run.add_breakpoint(text);
+        let result = self.run.try_send(Command::AddBreakpoint(text.to_owned()));
         match &result {
             Ok(()) => self.dispatch(Change::Notice(None)),
-            Err(error) => self.notify(true, Line::plain(error.text(self.lang))),
+            Err(reason) => self.notify(true, Line::plain(reason.text(self.lang))),
         }
         result.is_ok()
     }
@@ -28,57 +27,39 @@ impl PageHandle {
     /// Applies an action to the cluster, or shows an error if it is invalid.
     pub(crate) fn apply(&self, action: Action) {
         self.deselect_future_event();
-        if self.is_editing() {
-            self.seek_to_rounded_time();
-        }
-
-        if let Err(reason) = self.try_apply(action) {
-            self.notify(true, phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang));
-        }
+        let result = self.edit(|run| run.apply(action));
+        self.report_refusal(result);
     }
 
-    fn try_apply(&self, action: Action) -> Result<(), LocalizedText> {
-        // In a comparison, actions go through the first run, so map the action's monitor ids to that run's ids.
-        let now = self.run.now();
-        let is_second_run = self.run.is_second();
-        let mapped_action = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second_run));
-        let action = mapped_action.unwrap_or(Ok(action))?;
-
-        self.run.first().story().apply_from_controls(action).map_err(LocalizedText::from)
+    pub(crate) fn toggle_overlay(&self, overlay: Overlay) {
+        let result = self.edit(|run| run.try_send(Command::ToggleOverlay(overlay)));
+        self.report_refusal(result);
     }
 
-    /// Undoes the user's last action. If this run has none, restores the previous run.
-    pub(crate) fn undo(&self) {
-        if self.is_editing() {
-            self.undo_line();
-            return;
-        }
-
-        let has_user_actions = self.run.with_player(|player| player.last_user_action().is_some());
-        if !has_user_actions && self.run.restore_previous() {
+    /// Restarts the run as `scenario` and plays it from `at`, or writes its settings into the draft.
+    pub(crate) fn change_settings(&self, scenario: Scenario, at: Time) {
+        let should_play = !prefers_reduced_motion();
+        let command = Command::ChangeSettings { scenario: Box::new(scenario), at, should_play };
+        let result = self.edit(|run| run.try_send(command));
+        if !self.is_editing() {
             self.dispatch(Change::RunLoaded);
-            return;
         }
-
-        self.run.undo();
-        // Otherwise the story's next action would look like a result of Undo.
-        if self.run.story().is_followed() {
-            self.run.set_playing(false);
-        }
-        self.deselect_future_event();
+        self.report_refusal(result);
     }
 
-    /// Returns the action that [`Self::undo`] would revert.
-    pub(crate) fn last_action(&self) -> Option<Action> {
-        let step = match self.with_draft(|draft| draft.last_action().cloned()) {
-            Some(draft_step) => draft_step,
-            None => self.run.with_player(|player| player.last_user_action().cloned()),
+    fn report_refusal(&self, result: Result<(), LocalizedText>) {
+        let Err(reason) = result else { return };
+        // That refusal is a whole message.
+        let line = if reason == phrase::EditorRefused.into() {
+            self.lang.plain(phrase::EditorRefused)
+        } else {
+            phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang)
         };
-        step.map(|step| step.action)
+        self.notify(true, line);
     }
 
     /// Clears the selection if the selected event is in the future, because applying an action discards future events.
-    fn deselect_future_event(&self) {
+    pub(super) fn deselect_future_event(&self) {
         let last_event = self.for_inspected_run().run.with_player(|player| player.world().last_event());
         if self.selected_event.is_some_and(|event| event.get() > last_event) {
             self.dispatch(Change::SelectEvent(None));
@@ -162,17 +143,9 @@ impl PageHandle {
 
     /// Opens a built-in story, which plays up to its first note.
     pub(crate) fn open_built_in(&self, entry: &Entry) {
-        let run = self.run.first();
         let is_first_screen = self.first_screen == FirstScreen::Reduced && entry.slug == gallery::FIRST;
-        let may_play = !is_first_screen && !run.is_autoplay_disabled() && !prefers_reduced_motion();
-        self.load_paused(entry.scenario(), Time::ZERO);
-
-        run.story().set_pauses_at_notes(Some(Time::ZERO));
-        if let Some(should_play) = run.story().skip_startup(may_play) {
-            run.set_playing(should_play);
-        } else {
-            run.story().go_to_first_step();
-        }
+        let may_play = !is_first_screen && !self.run.is_autoplay_disabled() && !prefers_reduced_motion();
+        self.load(Opening { scenario: entry.scenario(), src: None, start: Start::LeadIn { may_play } });
         self.dispatch(Change::CollapseWhy);
     }
 
@@ -186,68 +159,51 @@ impl PageHandle {
 
         self.dispatch(Change::View(View::Run));
         self.dispatch(Change::SelectEvent(None));
-        let has_started = self.run.start_practice(|player| Practice::new(player, mon, from));
-        if !has_started {
-            self.notify(false, self.lang.plain(self.run.with_player(Practice::refusal)));
+        if let Err(reason) = self.run.try_send(Command::StartPractice(mon, from)) {
+            self.notify(false, reason.line(self.lang));
         }
     }
 
     /// Loads a scenario, and starts Practice in it as [`Self::start_practice`] does.
     pub(crate) fn open_practice(&self, scenario: Scenario, mon: Option<MonId>, from: Time) {
         let page = Self::new(&self.run.first(), &self.ui);
-        page.load_paused(scenario, Time::ZERO);
-        page.run.story().skip_questions_before(from);
+        page.open_at(scenario, Time::ZERO, false);
+        if from > Time::ZERO {
+            page.run.send(Command::SeekPastQuestions((from, None)));
+        }
         page.start_practice(mon, from);
     }
 
     /// Loads a scenario and plays it from `at`.
     pub(crate) fn open_playing(&self, scenario: Scenario, at: Time) {
-        self.load(scenario, at, true);
+        self.open_at(scenario, at, true);
     }
 
     /// Opens a scenario paused at its first note.
     pub(crate) fn open_paused(&self, scenario: Scenario) {
         let at = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
-        self.load_paused(scenario, at);
+        self.open_at(scenario, at, false);
     }
 
     /// Like [`Self::open_playing`], but stays paused if autoplay is disabled.
     pub(crate) fn open(&self, scenario: Scenario, at: Time) {
-        self.load(scenario, at, !self.run.is_autoplay_disabled());
+        self.open_at(scenario, at, !self.run.is_autoplay_disabled());
     }
 
-    fn load_paused(&self, scenario: Scenario, at: Time) {
-        self.load(scenario, at, false);
-    }
-
-    fn load(&self, scenario: Scenario, at: Time, should_play: bool) {
-        let run = self.run.first();
-        run.show_recording(None);
-        run.replace(scenario);
-        if at > Time::ZERO {
-            run.go_to(at);
-        }
-        run.set_playing(should_play && !prefers_reduced_motion());
-        self.dispatch(Change::RunLoaded);
-    }
-
-    /// Returns the Undo button's description for restoring the previous run, or `None` if there is no such run.
-    /// [`Self::undo`] restores that run once this run has no user actions left.
-    pub(crate) fn previous_run_label(&self) -> Option<String> {
-        self.run.with_previous(|scenario| {
-            let title = title(scenario, self.lang);
-            phrase::BackTo.with("title", title).text(self.lang)
-        })
+    fn open_at(&self, scenario: Scenario, at: Time, should_play: bool) {
+        let start = if should_play && !prefers_reduced_motion() { Start::Playing(at) } else { Start::Paused(at) };
+        self.load(Opening { scenario, src: None, start });
     }
 
     /// Opens a scenario as a story or lesson, at its first step. `src` is the URL that it was fetched from.
     pub(crate) fn open_story(&self, scenario: Scenario, src: Option<&str>) {
-        self.run.show_recording(None);
-        self.run.replace(scenario);
-        self.run.story().set_pauses_at_notes(Some(Time::ZERO));
-        self.run.set_src(src.map(Into::into));
-        self.run.story().go_to_first_step();
-        self.dispatch(Change::RunLoaded);
+        self.load(Opening { scenario, src: src.map(Into::into), start: Start::FirstStep });
         self.dispatch(Change::CollapseWhy);
+    }
+
+    pub(crate) fn load(&self, opening: Opening) {
+        self.finish_typing();
+        self.run.send(Command::Open(Box::new(opening)));
+        self.dispatch(Change::RunLoaded);
     }
 }

@@ -5,6 +5,7 @@ pub(crate) mod case;
 mod editor;
 mod experiments;
 mod followed;
+mod history;
 mod progress;
 mod run;
 mod ui_state;
@@ -23,7 +24,7 @@ pub(crate) use experiments::Experiment;
 pub(crate) use followed::{CODE_TAB, Followed};
 pub(crate) use monscope_core::experiment::opening::{SANDBOX_START, sandbox_scenario};
 pub(crate) use progress::Effort;
-pub(crate) use run::{HideScope, PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
+pub(crate) use run::{PauseGuard, Revision, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
 pub(crate) use ui_state::{
     Axis, Change, Dialog, FirstScreen, Jump, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts,
 };

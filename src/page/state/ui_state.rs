@@ -186,6 +186,8 @@ pub(crate) struct UiState {
     pub picked_mons: Vec<MonId>,
     pub selected: Option<MonId>,
     pub selected_event: Option<EventId>,
+    /// Whether Why explains the latest event while none is selected, instead of the episode.
+    pub follows_events: bool,
     pub jumps: Vec<Jump>,
     pub followed: Option<Followed>,
     /// Whether the panels and menus describe the second run of a comparison.
@@ -243,6 +245,7 @@ pub(crate) enum Change {
     PickAll(Vec<MonId>),
     Select(Option<MonId>),
     SelectEvent(Option<EventId>),
+    FollowEvents(bool),
     Jumps(Vec<Jump>),
     Follow(Followed),
     /// The Code tab is showing this monitor, which becomes the selected one.
@@ -302,6 +305,7 @@ impl Reducible for UiState {
             Change::Select(None) => ui.selected = None,
             Change::Follow(followed) => ui.followed = Some(followed),
             Change::ConfirmFollowed(followed) => ui.select(followed),
+            Change::FollowEvents(is_following) => ui.follows_events = is_following,
             Change::Jumps(jumps) => ui.jumps = jumps,
             Change::SelectEvent(None) => {
                 ui.selected_event = None;
@@ -430,6 +434,7 @@ impl UiState {
             tab: if self.tab == EDITOR_TAB { "" } else { self.tab },
             editor: self.editor,
             storage: self.storage,
+            follows_events: self.follows_events,
             axis: self.axis,
             last_experiment: self.last_experiment,
             shows_all_tools: self.shows_all_tools,

@@ -70,7 +70,7 @@ pub(super) fn related_stories(page: &PageHandle) -> Vec<&'static Entry> {
 /// The text of a screen that has no note of its own.
 fn text_without_note(page: &PageHandle, position: &StoryPosition) -> String {
     page.run.with_player(|player| {
-        // Before the first step, show the introductory note that `skip_startup` moved to that step.
+        // Before the first step, show the introductory note that `Start::LeadIn` moved to that step.
         if position.step_index.is_none()
             && let Some(introduction) = player.note_in(page.lang)
         {

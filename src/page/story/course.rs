@@ -5,6 +5,7 @@ use monscope_core::lesson::{LessonPath, lesson_names};
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Lang;
 use monscope_view::page_url::PageUrl;
+use monscope_view::session::Command;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Url, window};
 use yew::prelude::*;
@@ -156,21 +157,23 @@ pub(super) fn start_or_resume(page: &PageHandle, scenario: Scenario, src: &str) 
     let resume_time = if progress.is_finished(src) { None } else { progress.resume_time(&scenario, Some(src)) };
     page.open_story(scenario, Some(src));
     if let Some(at) = resume_time {
-        page.run.story().skip_questions_before(at);
-        page.run.go_to(at);
+        page.run.send(Command::SeekPastQuestions((at, None)));
     }
 }
 
 /// Shows the lesson at `src` as the learner left it on this page. Returns `false` if it has to be opened again.
 pub(super) fn resume_lesson(page: &PageHandle, src: &str) -> bool {
     let is_open = page.run.src().as_deref() == Some(src);
-    if !is_open && !page.run.restore_lesson(src) {
+    if !is_open && !page.reopen_latest(|run| run.src.as_deref() == Some(src)) {
         return false;
     }
     let progress = page.course_progress();
     let has_progress =
         page.run.story().with_lesson(|lesson, player| progress.has_answers_of(lesson, player.scenario(), Some(src)));
     if !has_progress || StoryPosition::from_page(page).is_at_end() {
+        if !is_open {
+            page.undo();
+        }
         return false;
     }
 

@@ -3,6 +3,8 @@
 use gloo_timers::callback::Timeout;
 use monscope_core::lesson::{AnswerReport, Command, Lesson};
 use monscope_core::player::phases::PhaseKind;
+use monscope_view::playback::PlaybackCommand;
+use monscope_view::session;
 use monscope_view::wording::note::reading_ms;
 use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::prelude::*;
@@ -93,11 +95,12 @@ fn use_hurry_timer(run: &RunHandle, position: &StoryPosition, has_time_limit: bo
     let run = run.clone();
     use_effect_with((has_time_limit, position.step_index, run.revision().loads), move |(has_time_limit, ..)| {
         let timed_run = run.clone();
-        let start_hurrying = move || timed_run.story().set_hurrying(true);
+        let start_hurrying = move || timed_run.send(session::Command::SetHurrying(true));
         let timer = has_time_limit.then(|| Timeout::new(HURRY_AFTER_MS, start_hurrying));
         move || {
-            drop(timer);
-            run.story().set_hurrying(false);
+            if timer.is_some() {
+                run.send(session::Command::SetHurrying(false));
+            }
         }
     });
 }
@@ -113,7 +116,7 @@ fn use_task_conclusion(run: &RunHandle, position: &StoryPosition) {
         }
         let phase = run.phases(|phases, player| phases.all()[phases.current_index(player)].kind);
         if phase == PhaseKind::Detect {
-            run.play_to_conclusion();
+            run.play(PlaybackCommand::GoToConclusion { is_animated: !prefers_reduced_motion() });
         }
     });
 }
@@ -124,7 +127,7 @@ pub(super) fn use_answer_events(page: &PageHandle, section: &NodeRef) {
     let run = page.run.clone();
     let section = section.clone();
     use_effect(move || {
-        for report in run.story().take_answer_reports() {
+        for report in run.take_answer_reports() {
             if let Some(section) = section.cast::<Element>() {
                 dispatch_answer(&section, &report);
             }

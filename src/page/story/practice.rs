@@ -6,6 +6,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::sim::Event;
 use monscope_view::learn::practice::{Practice, PracticeCommand, PracticeQuestion};
+use monscope_view::session;
 use monscope_view::source::Direction;
 use web_sys::Element;
 use yew::prelude::*;
@@ -68,7 +69,7 @@ fn render_section(
     let on_stop = if question.is_some() && practice.has_answers() {
         command_callback(page, PracticeCommand::Finish)
     } else {
-        page.on_single_click(|page| page.run.close_practice())
+        page.on_single_click(|page| page.run.send(session::Command::ClosePractice))
     };
 
     html! {
@@ -217,7 +218,7 @@ pub(super) fn turn_step(page: &PageHandle, source: &Element, direction: Directio
 
 /// Carries out a command. `source` is the element that received the click or key.
 fn send(page: &PageHandle, source: &Element, command: PracticeCommand) {
-    let report = page.run.send_to_practice(command);
+    page.run.send(session::Command::Practice(command));
 
     let is_exercise_complete =
         page.run.practice(|practice, _| practice.is_complete() && practice.exercise_seed.is_some()).unwrap_or(false);
@@ -225,7 +226,7 @@ fn send(page: &PageHandle, source: &Element, command: PracticeCommand) {
         page.update_progress(Effort::Finished, |progress| progress.record_finished(&LearnEntry::Exercise.id()));
     }
 
-    if let Some(report) = &report {
+    for report in &page.run.take_answer_reports() {
         effects::dispatch_answer(source, report);
     }
 }

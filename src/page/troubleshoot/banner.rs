@@ -32,7 +32,6 @@ pub(crate) fn run_belongs_to_case(page: &PageHandle) -> bool {
 /// Opens and plays one of the report's simulations.
 pub(super) fn simulate(page: &PageHandle, simulation: &Simulation) {
     let Ok(scenario) = parse(&simulation.scenario) else { return };
-    page.run.show_recording(None);
     page.open_playing(scenario, Time::from_ms(simulation.at_ms));
 
     let load_count = page.run.revision().loads;

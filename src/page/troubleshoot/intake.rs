@@ -102,7 +102,6 @@ pub(super) fn open_scenario(page: &PageHandle, mut scenario: Scenario, remarks: 
     let mut lines = notice.map_or_else(Vec::new, |notice| notice.lines);
     lines.extend(remarks.into_iter().map(Line::plain));
 
-    page.run.show_recording(None);
     page.open(scenario, start_time);
     page.dispatch(Change::Case(CaseChange::FinishReading(Vec::new())));
     page.dispatch(Change::Notice((!lines.is_empty()).then_some(Notice { is_error: false, lines })));

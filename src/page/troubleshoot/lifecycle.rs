@@ -6,6 +6,7 @@ use std::rc::Rc;
 use monscope_core::mon::Time;
 use monscope_core::scenario::{Origin, Scenario, parse};
 use monscope_diagnosis::troubleshoot::cluster_key;
+use monscope_view::session::{Command, Opening, Start};
 use yew::prelude::*;
 
 use super::intake::{prepare_document, text_file};
@@ -176,8 +177,7 @@ fn load_scenario(page: &PageHandle, is_outdated: bool) {
         && let Ok(mut scenario) = parse(text)
     {
         let (at, _) = prepare_document(&mut scenario, page.lang);
-        page.run.replace(scenario);
-        page.run.go_to(at);
+        page.run.send(Command::Open(Box::new(Opening { scenario, src: None, start: Start::Paused(at) })));
         page.dispatch(Change::Case(CaseChange::ScenarioLoaded));
         page.dispatch(Change::Select(None));
         page.dispatch(Change::SelectEvent(None));

@@ -58,18 +58,6 @@ pub(super) fn insert(text: &str, at: Time, new_line: &str) -> TextEdit {
     }
 }
 
-pub(super) fn count_occurrences(text: &str, target_line: &str) -> usize {
-    text.split('\n').filter(|line| *line == target_line).count()
-}
-
-pub(super) fn remove_last(text: &str, target_line: &str) -> String {
-    let mut lines: Vec<&str> = text.split('\n').collect();
-    if let Some(index) = lines.iter().rposition(|line| *line == target_line) {
-        lines.remove(index);
-    }
-    lines.join("\n")
-}
-
 /// Updates the setting lines in `text` that differ between `old` and `new`. Trailing comments are kept.
 pub(super) fn with_settings(text: &str, old: &Scenario, new: &Scenario) -> String {
     let old_settings = setting_lines_by_name(old);

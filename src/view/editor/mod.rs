@@ -36,16 +36,6 @@ pub struct Draft {
     analysis: Analysis,
     /// The scenario being played. If the text cannot run at all, this comes from the last text that could.
     run: Scenario,
-    /// The actions that were written into the text, oldest first.
-    insertions: Vec<Insertion>,
-}
-
-/// A user action that was written into the text, recorded so that it can be undone.
-struct Insertion {
-    action: Scripted,
-    /// Each inserted line, and how often it occurred in the text right after insertion. A lower count later means that
-    /// the author has edited or removed the line.
-    lines: Vec<(String, usize)>,
 }
 
 impl Draft {
@@ -54,12 +44,7 @@ impl Draft {
         let lines: Vec<&str> = split_lines(text.trim_start_matches('\u{feff}')).collect();
         let normalized_text = lines.join("\n").replace('\r', " ");
 
-        let mut draft = Self {
-            text: String::new(),
-            analysis: Analysis::default(),
-            run: fallback.without_questions(),
-            insertions: Vec::new(),
-        };
+        let mut draft = Self { text: String::new(), analysis: Analysis::default(), run: fallback.without_questions() };
         draft.set_text(normalized_text);
         draft
     }
@@ -175,57 +160,52 @@ impl Draft {
     }
 
     /// Writes the user's actions and overlay changes into the text. `player` must be playing [`Self::run`].
-    pub fn record_changes(&mut self, player: &Player) {
-        if self.analysis.scenario.is_none() {
-            return;
-        }
-
-        let mut text = lines::with_settings(&self.text, &self.run, player.scenario());
-        let first_new_index = self.insertions.len();
-        let mut unwritten_boot = self.implicit_boot(player);
-        for entry in player.script().iter().filter(|entry| entry.by == By::User) {
-            // Any `boot` line turns off the implicit boot of all monitors, so that boot has to be written out first.
-            let mut actions = Vec::new();
-            if matches!(entry.action, Action::Boot(_)) {
-                actions.extend(unwritten_boot.take());
-            }
-            actions.push(entry.clone());
-
-            let mut insertion = Insertion { action: entry.clone(), lines: Vec::new() };
-            for Scripted { at, action, .. } in actions {
-                let line = self.run.action_line_with_names(at, &action);
-                text = lines::insert(&text, at, &line).apply(&text);
-                let count = lines::count_occurrences(&text, &line);
-                insertion.lines.push((line, count));
-            }
-            self.insertions.push(insertion);
-        }
-
-        // Undoing the actions also removes the `engine` line that they needed.
-        if let Some(engine_line) = self.set_text_from_controls(text)
-            && let Some(insertion) = self.insertions.get_mut(first_new_index)
-        {
-            insertion.lines.push((engine_line, 1));
+    fn record_changes(&mut self, player: &Player) {
+        if self.analysis.scenario.is_some() {
+            let text = lines::with_settings(&self.text, &self.run, player.scenario());
+            self.set_text_from_controls(self.with_actions(text, &player.user_actions().list));
         }
     }
 
+    /// Inserts the line of an action.
+    pub fn add_action(&mut self, entry: Scripted) {
+        self.set_text_from_controls(self.with_actions(self.text.clone(), &[entry]));
+    }
+
+    fn with_actions(&self, mut text: String, entries: &[Scripted]) -> String {
+        let mut insert = |entry: &Scripted| {
+            let line = self.run.action_line_with_names(entry.at, &entry.action);
+            text = lines::insert(&text, entry.at, &line).apply(&text);
+        };
+
+        let mut unwritten_boot = self.implicit_boot();
+        for entry in entries {
+            // Any `boot` line turns off the implicit boot of all monitors, so that boot has to be written out first.
+            if matches!(entry.action, Action::Boot(_))
+                && let Some(boot) = unwritten_boot.take()
+            {
+                insert(&boot);
+            }
+            insert(entry);
+        }
+        text
+    }
+
     /// Sets a text that the page's controls have changed. In a run without a story, a click must not cause an error, so
-    /// such a click turns the text into a recording, in which errors are only warnings. Returns the line that does so.
-    fn set_text_from_controls(&mut self, text: String) -> Option<String> {
+    /// such a click turns the text into a recording, in which errors are only warnings.
+    fn set_text_from_controls(&mut self, text: String) {
         let had_errors = self.has_errors();
         self.set_text(text);
         if had_errors || !self.has_errors() || self.analysis.scenario.as_ref().is_some_and(Scenario::has_story) {
-            return None;
+            return;
         }
 
         let engine_line = format!("engine {ENGINE}");
         let recording = Self::new(&problems::add_setting(&self.text, &engine_line).apply(&self.text), &self.run);
         // In a recording, any `boot` replaces the startup.
-        if recording.run.timeline() != self.run.timeline() {
-            return None;
+        if recording.run.timeline() == self.run.timeline() {
+            self.set_text(recording.text);
         }
-        self.set_text(recording.text);
-        Some(engine_line)
     }
 
     /// Whether the text has an error that needs no simulation to find.
@@ -233,41 +213,16 @@ impl Draft {
         !self.analysis.problems.is_empty() || self.linter().is_some_and(|linter| linter.has_errors())
     }
 
-    /// Returns the initial boot of all monitors, if the player has it although the text does not.
-    fn implicit_boot(&self, player: &Player) -> Option<Scripted> {
+    /// Returns the initial boot of all monitors, if the run has it although the text does not.
+    fn implicit_boot(&self) -> Option<Scripted> {
         let boot = Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author };
-        let is_boot_implicit = player.script().first() == Some(&boot) && !self.run.script.contains(&boot);
+        let is_boot_implicit = self.run.timeline().first() == Some(&boot) && !self.run.script.contains(&boot);
         is_boot_implicit.then_some(boot)
     }
 
     /// Rewrites the lines that describe the cluster to match `scenario`. All other lines stay as they are.
     pub fn set_settings(&mut self, scenario: &Scenario) {
         self.set_text_from_controls(lines::with_settings(&self.text, &self.run, scenario));
-    }
-
-    /// The action that [`Self::undo`] would remove.
-    pub fn last_action(&self) -> Option<&Scripted> {
-        self.last_intact_insertion_index().map(|index| &self.insertions[index].action)
-    }
-
-    /// Removes the line of the last action, and returns the action's time. Lines that the author has changed stay.
-    pub fn undo(&mut self) -> Option<Time> {
-        let index = self.last_intact_insertion_index()?;
-        let insertion = self.insertions.remove(index);
-
-        let mut text = self.text.clone();
-        for (line, _) in &insertion.lines {
-            text = lines::remove_last(&text, line);
-        }
-        self.set_text(text);
-        Some(insertion.action.at)
-    }
-
-    fn last_intact_insertion_index(&self) -> Option<usize> {
-        let is_intact = |(line, count_at_insertion): &(String, usize)| {
-            lines::count_occurrences(&self.text, line) >= *count_at_insertion
-        };
-        self.insertions.iter().rposition(|insertion| insertion.lines.iter().all(is_intact))
     }
 
     /// Returns an edit that inserts a note and selects its `placeholder` text.

@@ -346,7 +346,6 @@ enum EditorStep {
     ApplyAction(Action),
     ToggleOverlay,
     AddNote,
-    Undo,
 }
 
 fn arbitrary_step() -> impl Strategy<Value = EditorStep> {
@@ -358,9 +357,7 @@ fn arbitrary_step() -> impl Strategy<Value = EditorStep> {
         2 => prop_oneof![0..40_000_000_u64, Just(12_000_000)].prop_map(EditorStep::Seek),
         4 => prop_oneof![arbitrary::arb_action(3), Just(Action::Kill(vec![MonId(1)]))]
             .prop_map(EditorStep::ApplyAction),
-        4 => select(vec![
-            EditorStep::ApplyFix, EditorStep::ToggleOverlay, EditorStep::AddNote, EditorStep::Undo, EditorStep::Undo,
-        ]),
+        3 => select(vec![EditorStep::ApplyFix, EditorStep::ToggleOverlay, EditorStep::AddNote]),
     ]
 }
 
@@ -371,10 +368,7 @@ fn check_action(draft: &mut Draft, now: Time, action: Action) {
     if reference_player.apply(action).is_err() || draft.analysis.scenario.is_none() {
         return;
     }
-    draft.record_changes(&reference_player);
-    assert_eq!(draft.undo(), Some(now));
-    assert_eq!(draft.text, original_text);
-    draft.record_changes(&reference_player);
+    draft.add_action(reference_player.last_user_action().expect("an action").clone());
     let mut lines = draft.text.lines();
     assert!(
         original_text.lines().all(|line| lines.any(|kept_line| kept_line == line)),
@@ -426,7 +420,6 @@ fn apply_step(step: EditorStep, draft: &mut Draft, now: &mut Time) {
             draft.set_text(draft.add_note(*now, "Here.").apply(&text));
             assert!(draft.analysis.scenario.iter().all(|scenario| scenario.notes.iter().any(|note| note.at == *now)));
         }
-        EditorStep::Undo => *now = draft.undo().unwrap_or(*now),
     }
     assert_eq!(TextEdit::between(&text, &draft.text).apply(&text), draft.text);
 }
@@ -440,7 +433,7 @@ proptest! {
     })]
 
     #[test]
-    fn the_text_and_the_run_agree_after_any_edits_actions_and_undos(
+    fn the_text_and_the_run_agree_after_any_edits_and_actions(
         steps in prop::collection::vec(arbitrary_step(), 1..25),
     ) {
         let (mut draft, mut now) = (draft(INITIAL_TEXT), Time::from_ms(9_000));

@@ -215,7 +215,7 @@ impl Shared {
         shared.text = without_secrets(draft.valid_text());
 
         // Actions in a draft's preview are a trial, so the draft has no moment that matches the sender's.
-        if player.user_action_count() > 0 {
+        if player.user_action_count() > 0 && !has_actions_of(draft, player) {
             shared.moment = None;
             shared.omissions.push(phrase::ShareOmitsTrial.into());
         }
@@ -272,4 +272,11 @@ fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> 
 
     let has_removed_question = run.questions.len() < original.questions.len();
     has_removed_question.then_some(run)
+}
+
+/// Whether the draft has the same actions as the run, as it does when it only shows that run.
+fn has_actions_of(draft: &Draft, player: &Player) -> bool {
+    let written_entries = draft.run().timeline();
+    let written_actions = written_entries.iter().map(|entry| (entry.at, &entry.action));
+    written_actions.eq(player.script().iter().map(|entry| (entry.at, &entry.action)))
 }

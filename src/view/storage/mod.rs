@@ -10,13 +10,16 @@ use std::cell::RefCell;
 
 use monscope_core::lesson::Progress;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 /// The local storage key of the course progress.
 pub const PROGRESS_KEY: &str = "monscope-progress-v2";
 /// The local storage key of the course progress in format 1.
 pub const FORMER_PROGRESS_KEY: &str = "monscope-guesses";
 /// The start of the local storage key of the last run that the user changed.
-pub const LAST_RUN_KEY: &str = "monscope-last";
+pub const LAST_RUN_KEY: &str = "monscope-last-v2";
+/// The start of that key in format 1.
+pub const FORMER_LAST_RUN_KEY: &str = "monscope-last";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Area {
@@ -85,8 +88,9 @@ impl Unstored {
     fn is_outdated(&self, stored: &str) -> bool {
         let Some(outdated) = &self.outdated_value else { return false };
         if self.key.starts_with(LAST_RUN_KEY) {
-            // The first two lines have the URL and the position, which an older tab also saves if its run is unchanged.
-            return outdated.lines().skip(2).eq(stored.lines().skip(2));
+            // An older tab also saves its position if its run is unchanged. The texts are the scenario and the actions.
+            let texts = |json| serde_json::from_str::<Value>(json).ok().map(|mut json| json["texts"].take());
+            return texts(outdated) == texts(stored);
         }
         outdated == stored
     }

@@ -40,12 +40,14 @@ fn a_late_write_does_not_replace_the_newer_run_of_another_tab() {
 
 #[test]
 fn a_new_position_in_an_older_tab_does_not_replace_an_unstored_run() {
+    let saved_run =
+        |at_us: u64, text: &str| serde_json::json!({ "run": { "at_us": at_us }, "texts": [text] }).to_string();
     let older = open(Tab::default());
     let newer = open(older.backend().new_tab());
-    older.set(Local, LAST_RUN_KEY, "+\nt=1\nold".into(), RUN);
+    older.set(Local, LAST_RUN_KEY, saved_run(1, "old"), RUN);
     older.backend().is_local_full.set(true);
-    newer.set(Local, LAST_RUN_KEY, "+\nt=1\nlonger".into(), RUN);
-    assert!(older.set(Local, LAST_RUN_KEY, "+\nt=2\nold".into(), RUN));
+    newer.set(Local, LAST_RUN_KEY, saved_run(1, "longer"), RUN);
+    assert!(older.set(Local, LAST_RUN_KEY, saved_run(2, "old"), RUN));
     newer.retry();
     assert_eq!(newer.unstored_work(), [RUN]);
 }

@@ -48,7 +48,7 @@ async function useSecondTab(walk) {
   if (!walk.canStore) return;
 
   await reload(walk);
-  assert.match(await walk.page.evaluate(() => localStorage.getItem("monscope-last")), /^title Second tab$/m);
+  assert.match(await walk.page.evaluate(() => localStorage.getItem("monscope-last-v2")), /"title Second tab\\n/);
 }
 
 /** Unlike the other looks, this one lasts, so that the later steps meet translated text. */

@@ -246,7 +246,7 @@ impl Forecast {
 
     /// Starts a forecast that finds only the outcome. It is faster, because it traces no events to collect evidence.
     pub(crate) fn without_evidence(world: World, repetitions: Vec<Scripted>, max_steps: usize) -> Self {
-        let timeline = Timeline { entries: repetitions, applied_count: 0, revision: 0, takeover: None, replaced: None };
+        let timeline = Timeline { entries: repetitions, applied_count: 0, revision: 0, takeover: None };
         let run = Player::without_history(Scenario::of(0), world, timeline);
         Self { max_steps, collects_evidence: false, ..Self::new(run) }
     }

@@ -1,5 +1,5 @@
 //! Seeking within a run, and the keyframes that make it fast.
 
-pub(crate) mod abandoned_run;
+mod fork;
 pub(super) mod keyframes;
 pub(crate) mod seek;

@@ -66,7 +66,6 @@ impl Player {
             history: self.history.clone(),
             leader_history: self.leader_history.clone(),
             stop_conditions: self.stop_conditions.clone(),
-            abandoned_run: None,
             expectations: self.expectations.clone(),
             ..*self
         }

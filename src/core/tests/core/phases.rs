@@ -9,6 +9,7 @@ use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::player::phases::{PhaseKind, Phases};
 use monscope_core::scenario::gallery;
 use monscope_core::sim::{Action, EventKind};
+use monscope_test_support::undo::undo;
 
 const FRAME_US: u64 = 16_000;
 
@@ -59,7 +60,7 @@ fn an_action_and_its_undo_change_the_phases() {
     player.apply(Action::Kill(vec![MonId(0)])).expect("a valid action");
     assert!(phases.update(&player));
     assert_eq!(phases.focus(&player).phase, Some(PhaseKind::Detect));
-    player.undo();
+    undo(&mut player);
     assert!(phases.update(&player));
     assert_eq!(phases.all().last().map(|it| (it.kind, it.end)), Some((PhaseKind::Quorum, None)));
 }

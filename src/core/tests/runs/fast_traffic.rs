@@ -5,6 +5,7 @@ use monscope_core::input;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::sim::Action;
+use monscope_test_support::undo::undo;
 
 const MAX_QUEUE_LEN: usize = 1_000;
 
@@ -56,7 +57,7 @@ fn the_largest_commit_in_the_largest_cluster_stays_below_the_limit() {
 #[test]
 fn the_cause_of_a_stop_can_be_undone() {
     let mut player = stopped_by_user();
-    assert!(player.undo());
+    assert!(undo(&mut player));
     player.advance_to(secs(60));
     assert!(!player.is_full() && player.world().serving().is_some());
 }

@@ -7,6 +7,7 @@ use monscope_core::mon::{Kind, MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::sim::{Action, Event, EventKind, LinkState, Loss, MessageOp, MessageRef};
 use monscope_test_support::cases::scaled;
+use monscope_test_support::undo::undo;
 
 /// Five modern monitors, which ping each other every second, on a fast network.
 const CLUSTER: &str = "monitors 5\nedition modern\nlatency 0.2ms..2ms\nat 0s boot\n";
@@ -396,7 +397,7 @@ fn a_message_action_can_be_undone() {
     player.apply(Action::Message { message, op }).expect("a valid action");
     player.advance_to(Time::from_ms(400_000));
     assert_eq!(count_losses(&player, Loss::Action), 1);
-    assert!(player.undo());
+    assert!(undo(&mut player));
     assert_eq!(player.world().hash(), before);
     player.advance_to(Time::from_ms(400_000));
     assert_eq!(count_losses(&player, Loss::Action), 0);

@@ -4,8 +4,8 @@
 use monscope_core::input;
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::player::{Clock, Player, Target};
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{By, Scenario};
 use monscope_core::sim::Action;
 
 fn built_in(slug: &str) -> Scenario {
@@ -112,31 +112,22 @@ fn seeking_to_an_event_gives_the_same_state_from_either_direction() {
 }
 
 #[test]
-fn an_abandoned_run_can_be_restored() {
+fn the_actions_of_another_course_of_the_run_can_be_restored() {
     let mut player = run_to(&built_in("leader-dies"), secs(30));
-    assert!(!player.has_abandoned_run());
     assert!(player.apply(Action::Kill(vec![MonId(1)])).is_ok());
-    assert!(!player.has_abandoned_run(), "an action at the latest time should not abandon a run");
     player.advance_to(secs(50));
-    let old = capture_state(&player);
+    let old = (player.user_actions(), secs(50), capture_state(&player));
     player.seek(secs(14));
     assert!(player.apply(Action::Kill(vec![MonId(3)])).is_ok());
-    assert!(player.has_abandoned_run());
     player.advance_to(secs(40));
-    let new = capture_state(&player);
-    let known_until = player.switch_to_abandoned_run().expect("an abandoned run");
-    player.seek(known_until);
-    assert_eq!(capture_state(&player), old);
-    assert!(player.document().script.iter().any(|entry| entry.at == secs(30) && entry.by == By::User));
-    // A second call swaps the runs back.
-    let known_until = player.switch_to_abandoned_run().expect("an abandoned run");
-    player.seek(known_until);
-    assert_eq!(capture_state(&player), new);
-    // An undone run can be restored too.
-    assert!(player.undo());
-    let known_until = player.switch_to_abandoned_run().expect("an abandoned run");
-    player.seek(known_until);
-    assert_eq!(capture_state(&player), new);
+    let new = (player.user_actions(), secs(40), capture_state(&player));
+
+    for (actions, at, state) in [&old, &new, &old] {
+        player.set_user_actions(actions);
+        player.seek(*at);
+        assert_eq!(capture_state(&player), *state);
+        assert_eq!(player.user_actions(), *actions);
+    }
 }
 
 // Breakpoints

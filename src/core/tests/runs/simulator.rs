@@ -2,6 +2,7 @@
 
 use monscope_test_support::cluster;
 use monscope_test_support::golden;
+use monscope_test_support::undo::undo;
 
 use cluster::scenario;
 use monscope_core::input::read;
@@ -232,10 +233,10 @@ fn undo_restores_the_state_before_the_action() {
     let hash = player.world().hash();
     apply(&mut player, Action::Kill(vec![A]));
     wait(&mut player, 9_000);
-    assert!(player.undo());
+    assert!(undo(&mut player));
     assert_eq!(player.now(), Time::from_ms(12_000));
     assert_eq!(player.world().hash(), hash);
-    assert!(!player.undo());
+    assert!(!undo(&mut player));
     wait(&mut player, 30_000);
     assert_eq!(player.world().leader(), Some(A));
 }

@@ -38,7 +38,7 @@ pub(crate) fn ExportGuard(props: &GuardProps) -> Html {
     let on_save = page.callback(|page, _| save_text(page));
     let on_edit = page.callback(|page, _| {
         page.dispatch(Change::CloseDialog);
-        page.edit_run(false);
+        page.edit_run();
     });
 
     html! {

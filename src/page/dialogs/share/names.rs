@@ -1,6 +1,9 @@
 //! Says what a link, an embed or an export reveals about a real cluster, and offers to replace its names.
 
+use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_view::playback::PlaybackCommand;
+use monscope_view::session::{Opening, Start};
 use monscope_view::share::{Disclosure, Shared};
 use web_sys::Element;
 use yew::prelude::*;
@@ -21,7 +24,7 @@ fn disclosure(page: &PageHandle, shared: &Shared) -> Option<Disclosure> {
         return Some(Disclosure { has_real_names: !page.case.is_anonymous, sentences: Vec::new() });
     }
 
-    let is_private_draft = page.editor.is_private() && (page.is_editing() || page.is_previewing_draft());
+    let is_private_draft = page.is_draft_private() && (page.is_editing() || page.is_previewing_draft());
     let is_derived = page.run.with_player(|player| troubleshoot::is_real_cluster(page, player.scenario()));
     shared.disclosure(is_private_draft || is_derived)
 }
@@ -81,14 +84,13 @@ fn anonymize(page: &PageHandle, dialog: Dialog) {
     let case = page.case.open.as_ref().map(|open_case| &open_case.case);
     let label = page.case.simulation_label(page.run.revision().loads);
     let scenario = page.run.with_player(Player::document);
-    let (at, events) = page.run.with_player(Player::moment);
-    page.run.replace(match case {
+    let moment = page.run.with_player(Player::moment);
+    let scenario = match case {
         Some(case) => case.anonymize(&scenario),
         None => scenario.without_names(),
-    });
-    page.run.go_to_moment(at, events);
-    page.run.set_playing(false);
-    page.dispatch(Change::RunLoaded);
+    };
+    page.load(Opening { scenario, src: None, start: Start::Paused(Time::ZERO) });
+    page.run.play(PlaybackCommand::Seek(moment));
     page.dispatch(Change::Dialog(dialog));
 
     if let Some(case) = case

@@ -7,7 +7,6 @@ use std::rc::Rc;
 
 use monscope_core::experiment::opening::opening_time;
 use monscope_core::mon::MonId;
-use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{DroppedParts, Setting, Settings};
 use monscope_core::text::Line;
 use monscope_view::wording::action_text::{ActionForm, describe_action};
@@ -35,19 +34,16 @@ struct SettingsDraft {
     settings: Settings,
     /// Whether to replay the user's actions in the new run.
     keeps_actions: bool,
-    /// The run before the last restart, unless another scenario has been loaded since.
-    previous_run: Option<Scenario>,
 }
 
 impl SettingsDraft {
-    fn new(page: &PageHandle, previous_run: Option<Scenario>) -> Self {
+    fn new(page: &PageHandle) -> Self {
         let applied_settings = page.run.with_player(|player| Settings::of(player.scenario()));
         Self {
             load_count: page.run.revision().loads,
             settings: applied_settings.clone(),
             applied_settings,
             keeps_actions: false,
-            previous_run,
         }
     }
 
@@ -70,11 +66,11 @@ pub(crate) fn SettingsView() -> Html {
     let page = &use_page();
     let (load_count, user_action_count) =
         use_run(&page.run, |run| (run.revision().loads, run.with_player(|player| player.user_action_count())));
-    let draft = use_mut_ref(|| SettingsDraft::new(page, None));
+    let draft = use_mut_ref(|| SettingsDraft::new(page));
     let rerender = use_force_update();
 
     if draft.borrow().load_count != load_count {
-        *draft.borrow_mut() = SettingsDraft::new(page, None);
+        *draft.borrow_mut() = SettingsDraft::new(page);
     }
     if !page.shows_settings {
         return Html::default();
@@ -82,7 +78,9 @@ pub(crate) fn SettingsView() -> Html {
 
     let controller = FormController { page: page.clone(), draft: draft.clone(), rerender };
     let form = SettingsForm { lang: page.lang, draft: &draft.borrow(), controller: &controller };
-    html! { <SettingsSheet>{ form.render(user_action_count) }</SettingsSheet> }
+    // The editor keeps every action, as a line of its text.
+    let optional_action_count = if page.is_editing() { 0 } else { user_action_count };
+    html! { <SettingsSheet>{ form.render(optional_action_count) }</SettingsSheet> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -140,33 +138,27 @@ impl FormController {
     /// Restarts the run with the draft's settings, or focuses the first invalid field. `target` is the event's target.
     fn submit(&self, target: Option<Element>) {
         let sheet = target.and_then(|target| target.closest(".settings").ok()?);
-        let previous_run = self.page.run.with_player(|player| player.document());
         let is_applied = {
             let draft = self.draft.borrow();
             apply_settings(&self.page, &draft.settings, draft.keeps_actions)
         };
 
         if is_applied {
-            self.after_restart(previous_run);
+            self.after_restart();
         } else if let Some(sheet) = sheet {
             focus_invalid_field(&sheet);
         }
     }
 
-    /// Swaps the current run with the one before the last restart.
-    fn restore_previous(&self) {
-        let Some(previous_run) = self.draft.borrow_mut().previous_run.take() else {
-            return;
-        };
-        let current_run = self.page.run.with_player(|player| player.document());
-        restart(&self.page, previous_run);
-        self.after_restart(current_run);
+    fn undo_settings(&self) {
+        self.page.undo();
+        self.after_restart();
     }
 
     /// Resets the draft after a restart, and closes the sheet, which covers the panels that explain the new run.
-    fn after_restart(&self, previous_run: Scenario) {
+    fn after_restart(&self) {
         let keeps_actions = self.draft.borrow().keeps_actions;
-        let new_draft = SettingsDraft::new(&self.page, Some(previous_run));
+        let new_draft = SettingsDraft::new(&self.page);
         *self.draft.borrow_mut() = SettingsDraft { keeps_actions, ..new_draft };
         self.page.dispatch(Change::ShowSettings(false));
     }
@@ -196,20 +188,12 @@ fn apply_settings(page: &PageHandle, settings: &Settings, keeps_actions: bool) -
     // Skip the notice while editing: the editor drops no lines, and marks the invalid ones itself.
     let shows_notice = !lines.is_empty() && !page.is_editing();
 
-    restart(page, scenario);
+    let at = opening_time(&scenario);
+    page.change_settings(scenario, at);
     if shows_notice {
         page.dispatch(Change::Notice(Some(Notice { is_error: false, lines })));
     }
     true
-}
-
-fn restart(page: &PageHandle, scenario: Scenario) {
-    if page.is_editing() {
-        page.write_settings(&scenario);
-    } else {
-        let at = opening_time(&scenario);
-        page.open_playing(scenario, at);
-    }
 }
 
 /// Describes the parts of the scenario that were dropped because of the new settings.

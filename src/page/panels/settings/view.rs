@@ -4,6 +4,7 @@ use monscope_core::mon::Edition;
 use monscope_core::scenario::settings::{Group, Kind, Setting, SettingError};
 use monscope_core::sim::Session;
 use monscope_core::text::{Lang, Phrase, decimal};
+use monscope_view::session;
 use monscope_view::wording::settings::{
     describe_setting_error, group_heading, setting_description, setting_label, setting_unit,
 };
@@ -67,13 +68,13 @@ impl SettingsForm<'_> {
         html! { <button type="button" class="quiet" {onclick}>{ self.lang.text(label) }</button> }
     }
 
-    /// Renders a button that discards the edits or, if there are none, restores the previous run.
+    /// Renders a button that discards the edits or, if there are none, undoes the last change of settings.
     fn revert_button(&self) -> Html {
         if self.draft.settings != self.draft.applied_settings {
             let discard = |draft: &mut SettingsDraft| draft.settings = draft.applied_settings.clone();
             self.text_button(phrase::SetDrop, self.controller.change_callback(discard))
-        } else if self.draft.previous_run.is_some() {
-            self.text_button(phrase::SetBefore, self.controller.callback(|controller, _| controller.restore_previous()))
+        } else if self.controller.page.last_change() == Some(session::Change::Settings) {
+            self.text_button(phrase::SetBefore, self.controller.callback(|controller, _| controller.undo_settings()))
         } else {
             Html::default()
         }

@@ -3,11 +3,13 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
+use monscope_view::playback::Side;
 use yew::prelude::*;
 
-use super::{RunHandle, RunState};
+use super::RunHandle;
 
-/// How often a subscriber is called during playback. Every subscriber is also called after each command.
+/// How often a subscriber is called during playback. Every subscriber is also called after each command, so one
+/// that sends a command must not send it again in that call.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum UpdateRate {
     /// Every frame. The callback should not change the DOM, which would make the frame expensive.
@@ -23,35 +25,47 @@ pub(crate) enum UpdateRate {
 /// A registered callback. Dropping it ends the subscription.
 pub(crate) type Subscription = Rc<dyn Fn()>;
 
-pub(super) type Subscribers = RefCell<Vec<(UpdateRate, Weak<dyn Fn()>)>>;
+pub(super) type Subscribers = RefCell<Vec<(UpdateRate, Side, Weak<dyn Fn()>)>>;
 
 impl RunHandle {
     pub(crate) fn subscribe(&self, rate: UpdateRate, callback: impl Fn() + 'static) -> Subscription {
-        self.0.add_subscriber(rate, Rc::new(callback))
+        self.add_subscriber(rate, Rc::new(callback))
     }
-}
 
-impl RunState {
     fn add_subscriber(&self, rate: UpdateRate, callback: Subscription) -> Subscription {
-        let mut subscribers = self.subscribers.borrow_mut();
-        subscribers.retain(|(_, callback)| callback.strong_count() > 0);
-        subscribers.push((rate, Rc::downgrade(&callback)));
+        let mut subscribers = self.state.subscribers.borrow_mut();
+        subscribers.retain(|(.., callback)| callback.strong_count() > 0);
+        subscribers.push((rate, self.side, Rc::downgrade(&callback)));
         callback
     }
 
-    /// Calls the subscribers of this run and of the second run.
+    pub(super) fn has_subscribers(&self) -> bool {
+        !self.state.subscribers.borrow().is_empty()
+    }
+
+    pub(super) fn notify_all(&self, rates: &[UpdateRate]) {
+        for rate in rates {
+            self.notify(*rate);
+        }
+    }
+
+    /// Calls the subscribers of the first run, and those of the second while it is shown.
     pub(super) fn notify(&self, rate: UpdateRate) {
-        let subscribers = self.subscribers.borrow();
-        let recipients = subscribers.iter().filter(|(subscribed_rate, _)| *subscribed_rate == rate);
-        let recipients: Vec<Subscription> = recipients.filter_map(|(_, callback)| callback.upgrade()).collect();
+        self.notify_side(rate, Side::First);
+        if self.first().second().is_some() {
+            self.notify_side(rate, Side::Second);
+        }
+    }
+
+    fn notify_side(&self, rate: UpdateRate, side: Side) {
+        let subscribers = self.state.subscribers.borrow();
+        let recipients = subscribers.iter().filter(|(own_rate, own_side, _)| *own_rate == rate && *own_side == side);
+        let recipients: Vec<Subscription> = recipients.filter_map(|(.., callback)| callback.upgrade()).collect();
         // Release the borrow first, because a callback may add a subscriber.
         drop(subscribers);
 
         for callback in &recipients {
             callback();
-        }
-        if let Some(second) = self.second() {
-            second.0.notify(rate);
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The timeline's keyboard controls: the standard slider keys, plus zooming and panning.
 
+use monscope_view::playback::PlaybackCommand;
 use monscope_view::source::{Direction, SkipUnit};
 use web_sys::KeyboardEvent;
 
@@ -37,7 +38,7 @@ impl TimelineController {
             "ArrowRight" | "ArrowUp" => run.skip(SkipUnit::Event, Direction::Forward),
             "PageDown" => run.skip_step(Direction::Back),
             "PageUp" => run.skip_step(Direction::Forward),
-            "Home" => run.restart(),
+            "Home" => run.play(PlaybackCommand::Restart),
             "End" => run.go_to(run.with_source(|source| source.end())),
             "+" | "=" => self.zoom_at_playhead(ZOOM_IN_MILLI),
             "-" => self.zoom_at_playhead(ZOOM_OUT_MILLI),

@@ -8,6 +8,7 @@ use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::sim::Action;
 use monscope_core::text::Lang;
 use monscope_test_support::cases::sample;
+use monscope_test_support::undo::undo;
 use monscope_view::stage::announcements::Announcer;
 
 /// Plays a run and collects its announcements.
@@ -143,7 +144,7 @@ fn stepping_announces_the_time_and_the_event() {
     ] {
         assert!(announced.iter().any(|text| text == line), "expected {line} in:\n{transcript}");
     }
-    assert!(listener.player.undo());
+    assert!(undo(&mut listener.player));
     assert_eq!(
         listener.announce_position(),
         "12.000 seconds. The scenario started the monitors. mon.a leads, because it has the lowest rank."

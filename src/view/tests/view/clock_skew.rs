@@ -6,6 +6,7 @@ use monscope_core::mon::{ClockOffset, LeaseState, MonId, Span, State, Time, Time
 use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::sim::{Action, Event, EventKind};
 use monscope_core::text::Lang;
+use monscope_test_support::undo::undo;
 use monscope_view::panels::inspect::ceph_output;
 use monscope_view::panels::{inspect, log, why};
 use monscope_view::stage::menu;
@@ -225,7 +226,7 @@ fn the_menu_sets_a_clock_and_undo_restores_it() {
     player.apply(action).expect("a valid action");
     assert!(choices(&player)[2].is_checked);
     assert!(player.document().to_text().contains("clock 2 +8s"));
-    player.undo();
+    undo(&mut player);
     assert!(choices(&player)[1].is_checked);
 }
 

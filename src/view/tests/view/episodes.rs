@@ -23,6 +23,7 @@ use monscope_core::sim::Action;
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
+use monscope_test_support::undo::undo;
 use monscope_view::episodes::captions::caption;
 use monscope_view::episodes::row::{ChipKind, episode_chips};
 use monscope_view::episodes::{EpisodeText, repair_label};
@@ -246,17 +247,19 @@ fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
             5,
         );
         let mut episodes = Episodes::default();
+        let mut other_run = (player.user_actions(), player.now());
         for _ in 0..25 {
             let mon = MonId(dice.below(5) as u8);
             match dice.below(8) {
                 0 => _ = player.apply(Action::Kill(vec![mon])).expect("a valid action"),
                 1 => _ = player.apply(Action::Restart(vec![mon])).expect("a valid action"),
                 2 => _ = player.apply(Action::QuorumExit(mon)).expect("a valid action"),
-                3 => _ = player.undo(),
+                3 => _ = undo(&mut player),
                 4 => {
-                    if let Some(known_until) = player.switch_to_abandoned_run() {
-                        player.seek(known_until);
-                    }
+                    let current_run = (player.user_actions(), player.now());
+                    let (actions, at) = std::mem::replace(&mut other_run, current_run);
+                    player.set_user_actions(&actions);
+                    player.seek(at);
                 }
                 5 => player.seek(Time(dice.below(player.now().0))),
                 _ => player.advance_to(player.now() + Span(dice.pick(&[1_000_000, 8_000_000, 90_000_000]))),

@@ -142,6 +142,7 @@ fn an_action_in_the_distant_past_matches_a_direct_run() {
         assert!(result.is_ok());
         player.advance_to(secs(300));
     };
+    let earlier_actions = rewound.user_actions();
     rewound.seek(secs(200));
     act(&mut rewound);
     let mut direct = run_to(&scenario, secs(200));
@@ -149,8 +150,8 @@ fn an_action_in_the_distant_past_matches_a_direct_run() {
     assert_eq!(capture_state(&rewound), capture_state(&direct));
     assert_eq!(rewound.leader_terms(), direct.leader_terms());
     assert_eq!(rewound.known_marks(), direct.known_marks());
-    let known_until = rewound.switch_to_abandoned_run().expect("an abandoned run");
-    rewound.seek(known_until);
+    rewound.set_user_actions(&earlier_actions);
+    rewound.seek(secs(950));
     assert_eq!(capture_state(&rewound), capture_state(&run_to(&scenario, secs(950))));
 }
 

@@ -9,6 +9,7 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::sim::{Action, EventKind, MessageOp, Session};
 use monscope_core::text::Lang;
+use monscope_test_support::undo::undo;
 use monscope_view::panels::inspect::flight;
 use monscope_view::panels::log;
 use monscope_view::stage::menu::{self, Item, ItemEffect, Menu};
@@ -96,7 +97,7 @@ fn every_enabled_action_has_a_name_and_can_be_applied_and_undone() {
                     let result = player.apply(action.clone());
                     assert!(result.is_ok(), "{}: {} {result:?}", entry.slug, item.label);
                     action_names.insert(describe_action(action, &|_| "x", ActionForm::Command, Lang::En));
-                    assert!(player.undo());
+                    assert!(undo(&mut player));
                     assert_eq!(player.world().hash(), before, "{}: {}", entry.slug, item.label);
                 }
             }

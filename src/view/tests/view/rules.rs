@@ -14,6 +14,7 @@ use monscope_core::sim::{Action, EventKind, Property};
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::random_faults;
+use monscope_test_support::undo::undo;
 use monscope_view::draw::{Form, Shape};
 use monscope_view::episodes::{EpisodeText, captions};
 use monscope_view::export::image::{self, ImageOptions, Window};
@@ -546,7 +547,7 @@ fn conclusions_do_not_depend_on_the_order_of_analysis_or_on_an_undone_action() {
         player.advance_to(player.now() + Span::from_secs(200));
         episodes.complete(&player, usize::MAX);
         assert_eq!(conclusions(&episodes, &player), conclusions(&analyze_episodes(&player), &player));
-        player.undo();
+        undo(&mut player);
     }
 }
 

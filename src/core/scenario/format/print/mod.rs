@@ -49,7 +49,8 @@ impl Scenario {
     }
 
     /// Formats an action as a line of the text format, such as `at 12s kill 0`.
-    pub(crate) fn action_line(&self, at: Time, action: &Action) -> String {
+    #[doc(hidden)]
+    pub fn action_line(&self, at: Time, action: &Action) -> String {
         format!("at {} {}", format_duration(at.as_micros()), self.action_text(action))
     }
 
