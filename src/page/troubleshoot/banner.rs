@@ -29,6 +29,24 @@ pub(crate) fn run_belongs_to_case(page: &PageHandle) -> bool {
     page.run.with_player(|player| open_case.case.includes(player.scenario()))
 }
 
+/// Whether the loaded scenario models the cluster of the open case, even if the user has added or removed monitors.
+fn run_models_case(page: &PageHandle) -> bool {
+    let Some(open_case) = &page.case.open else { return false };
+    let variants = [&open_case.case.named, &open_case.case.anonymous];
+    let mut clusters = variants.into_iter().filter_map(|variant| parse(variant.scenario.as_ref()?).ok());
+    run_belongs_to_case(page)
+        || page.run.with_player(|player| clusters.any(|cluster| is_same_cluster(&cluster, player.scenario())))
+}
+
+/// Many commands print no fsid, so the clusters must also have a monitor in common.
+fn is_same_cluster(a: &Scenario, b: &Scenario) -> bool {
+    let shares_monitor = a
+        .monitors
+        .iter()
+        .any(|monitor| b.monitors.iter().any(|other| other.name == monitor.name && other.addr == monitor.addr));
+    a.fsid == b.fsid && shares_monitor
+}
+
 /// Opens and plays one of the report's simulations.
 pub(super) fn simulate(page: &PageHandle, simulation: &Simulation) {
     let Ok(scenario) = parse(&simulation.scenario) else { return };
@@ -60,7 +78,7 @@ pub(crate) fn SimulationBanner() -> Html {
     let report = if run_belongs_to_case(page) { page.case.report() } else { None };
 
     let on_back = page.callback(|page, _: MouseEvent| {
-        let needs_own_case = is_run_imported(page) && !run_belongs_to_case(page);
+        let needs_own_case = is_run_imported(page) && !run_models_case(page);
         if needs_own_case && !page.case.is_busy() {
             diagnose_run(page, None);
         }

@@ -84,7 +84,7 @@ fn switch_to_report_if_suitable(page: &PageHandle) {
     }
 }
 
-/// Restores the case from before a reload, if Troubleshoot is shown or the loaded scenario was derived from that case.
+/// Restores the case from before a reload, if Troubleshoot is shown or the loaded scenario may come from that case.
 fn restore_saved_case(page: &PageHandle) {
     if page.case.open.is_some() || page.case.is_busy() {
         return;
@@ -92,7 +92,8 @@ fn restore_saved_case(page: &PageHandle) {
     let Some(saved_case) = storage::load() else { return };
 
     let key = page.run.with_player(|player| cluster_key(player.scenario()));
-    if page.view == View::Troubleshoot || saved_case.keys.contains(&key) {
+    // An imported cluster has another key once the user has changed its monitors.
+    if page.view == View::Troubleshoot || saved_case.keys.contains(&key) || is_run_imported(page) {
         saved_case.restore(page);
     }
 }
