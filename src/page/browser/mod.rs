@@ -21,5 +21,5 @@ pub(crate) use dom::{
 pub(crate) use fetch::{FetchError, fetch_latest, fetch_text};
 pub(crate) use icon::Icon;
 pub(crate) use js_value::{from_js, to_js};
-pub(crate) use storage::{BrowserBackend, StorageHandle};
+pub(crate) use storage::{BrowserBackend, Handover, StorageHandle};
 pub(crate) use swipe::SwipeFilter;

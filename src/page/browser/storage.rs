@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use js_sys::{Math, Number, Object};
 use monscope_view::storage::{Area, Backend, FORMER_PROGRESS_KEY, PROGRESS_KEY, Storage};
+use wasm_bindgen::JsValue;
 use web_sys::window;
 use yew::Callback;
 
@@ -17,6 +18,16 @@ pub(crate) struct BrowserBackend {
     pub is_standalone: bool,
     /// Is called when the unstored work may have changed.
     pub observer: RefCell<Callback<()>>,
+    /// The cases that are only in memory, as `troubleshoot::handover` encodes them.
+    pub case_handover: RefCell<JsValue>,
+}
+
+/// The data that is only in memory, which the page passes on when it reloads itself.
+#[derive(Default)]
+pub(crate) struct Handover {
+    /// See [`Storage::handover`].
+    pub values: String,
+    pub cases: JsValue,
 }
 
 impl BrowserBackend {
@@ -71,10 +82,10 @@ impl Backend for BrowserBackend {
 pub(crate) struct StorageHandle(pub Rc<Storage<BrowserBackend>>);
 
 impl StorageHandle {
-    /// For `handover`, see [`Storage::new`].
-    pub(crate) fn new(is_standalone: bool, handover: &str) -> Self {
-        let backend = BrowserBackend { is_standalone, ..BrowserBackend::default() };
-        Self(Rc::new(Storage::new(backend, handover)))
+    pub(crate) fn new(is_standalone: bool, handover: &Handover) -> Self {
+        let case_handover = RefCell::new(handover.cases.clone());
+        let backend = BrowserBackend { is_standalone, case_handover, ..BrowserBackend::default() };
+        Self(Rc::new(Storage::new(backend, &handover.values)))
     }
 
     pub(crate) fn is_standalone(&self) -> bool {

@@ -25,7 +25,7 @@ use super::events::ElementEvents;
 use super::initial_run::{continue_history, open_run, restore_after_reload, restore_run};
 use super::root::Root;
 use crate::app::{App, InitialState};
-use crate::browser::{StorageHandle, prefers_reduced_motion};
+use crate::browser::{Handover, StorageHandle, prefers_reduced_motion};
 use crate::dialogs::share;
 use crate::navigation::{EntryState, RunStore, example_change};
 use crate::phrase;
@@ -58,7 +58,7 @@ impl Page {
         let requested_config = ElementConfig::read(&host, document);
         let mut config = requested_config.clone();
         let standalone = config.standalone;
-        let handover = if standalone { EntryState::take_handover() } else { String::new() };
+        let handover = if standalone { EntryState::take_handover() } else { Handover::default() };
         let storage = StorageHandle::new(standalone, &handover);
         let mut bookmark = EntryState::current().lesson_bookmark;
         let saved_page = restore_after_reload(&mut config, &mut bookmark, &storage);

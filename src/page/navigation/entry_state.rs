@@ -1,11 +1,12 @@
 //! The data stored in `history.state`. It survives a reload, but unlike the URL it is never shared.
 
+use js_sys::Array;
 use monscope_core::lesson::Lesson;
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{History, window};
 
-use crate::browser::StorageHandle;
 use crate::browser::site::is_top_level;
+use crate::browser::{Handover, StorageHandle};
 use crate::state::RunHandle;
 
 #[derive(Clone, Default, PartialEq)]
@@ -25,7 +26,7 @@ impl EntryState {
     }
 
     pub(crate) fn current() -> Self {
-        let text = state_text();
+        let (text, _) = read_state();
         let mut fields = text.split(' ');
         let index = fields.next().unwrap_or_default().parse().ok();
         let lesson_bookmark = fields.next().unwrap_or_default().to_owned();
@@ -42,35 +43,40 @@ impl EntryState {
         format!("{index} {} {}", self.lesson_bookmark, self.practice_bookmark)
     }
 
-    /// Reloads the page at `address`, or else at its own. The values that `storage` has only in memory are passed on in
-    /// a fourth field of the state, which no other page can read.
+    /// Reloads the page at `address`, or else at its own. The data that is only in memory is passed on in the state,
+    /// which no other page can read: the values of `storage` in a fourth field of the text, and the cases beside it.
     pub(super) fn reload(&self, storage: &StorageHandle, address: Option<&str>) {
         let Some(window) = window() else { return };
         let Ok(history) = window.history() else { return };
 
-        let state = format!("{} {}", self.to_text(), storage.handover());
-        if history.replace_state_with_url(&state.into(), "", address).is_ok() {
+        let text = format!("{} {}", self.to_text(), storage.handover());
+        let state = Array::of2(&text.into(), &storage.backend().case_handover.borrow());
+        if history.replace_state_with_url(&state, "", address).is_ok() {
             // Leaving now loses nothing, so the browser must not ask.
             storage.clear_unstored();
             let _ = window.location().reload();
         }
     }
 
-    /// Removes and returns the values that [`Self::reload`] has passed on.
-    pub(crate) fn take_handover() -> String {
-        let handover = state_text().splitn(4, ' ').nth(3).unwrap_or_default().to_owned();
-        if !handover.is_empty()
-            && let Some(history) = window().and_then(|window| window.history().ok())
-        {
+    /// Removes and returns the data that [`Self::reload`] has passed on.
+    pub(crate) fn take_handover() -> Handover {
+        let (text, cases) = read_state();
+        let Some(values) = text.splitn(4, ' ').nth(3) else { return Handover::default() };
+
+        if let Some(history) = window().and_then(|window| window.history().ok()) {
             let _ = history.replace_state(&Self::current().to_js(), "");
         }
-        handover
+        Handover { values: values.to_owned(), cases }
     }
 }
 
-/// A frame has a state only after a change of language.
-fn state_text() -> String {
-    window().and_then(|window| window.history().ok()?.state().ok()?.as_string()).unwrap_or_default()
+/// Returns the text of the state, and the cases if it has any. A frame has a state only after a change of language.
+fn read_state() -> (String, JsValue) {
+    let state = window().and_then(|window| window.history().ok()?.state().ok()).unwrap_or_default();
+    match state.dyn_ref::<Array>() {
+        Some(pair) => (pair.get(0).as_string().unwrap_or_default(), pair.get(1)),
+        None => (state.as_string().unwrap_or_default(), JsValue::UNDEFINED),
+    }
 }
 
 pub(super) fn top_level_history() -> Option<History> {

@@ -118,6 +118,10 @@ fn with_step(mut url: PageUrl, page: &PageHandle) -> PageUrl {
 
 /// Reloads the page in another language. `link` opens the current moment.
 pub(crate) async fn switch_language(page: PageHandle, lang_tag: &str, link: PageUrl) {
+    if !troubleshoot::confirm_reload(&page).await {
+        return;
+    }
+
     let has_actions = page.run.with_player(Player::user_action_count) > 0;
     // The URL identifies the lesson in the learner's progress.
     let keeps_src = page.run.story().has_questions() && !has_actions;
@@ -136,13 +140,6 @@ pub(crate) async fn switch_language(page: PageHandle, lang_tag: &str, link: Page
     page.finish_typing();
     history::save_current_entry(&page);
     let index = EntryState::current().index;
-    // On disk, the case is not stored, and its cluster must not come back without it.
-    if site::is_on_disk()
-        && page.view == View::Troubleshoot
-        && let Some(index) = index
-    {
-        RunStore(&page.storage).remove_entry(index);
-    }
     EntryState::new(index, &page.run).reload(&page.storage, Some(&address::for_url(&url)));
 }
 

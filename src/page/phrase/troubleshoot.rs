@@ -22,9 +22,11 @@ monscope_core::phrases! {
         or use `monscope why`.",
     CaseNoServer = "Cannot load the files from the local server. Check that `monscope` is still running.",
     CaseUnsavedOnDisk = "For privacy, a page that is opened from disk stores no data from a real cluster. That data \
-        will be lost if you reload the page or switch the language.",
+        will be lost if you reload the page.",
     CaseUnsaved = "This evidence will be lost if you reload the page. Either the evidence exceeds 2 MB, or your \
         browser has blocked storage.",
+    CaseFileChangedQuestion = "{file} has changed or moved since you opened it, so you will have to open it again. \
+        Switch the language anyway?",
     CaseLost = "The evidence was too large to save, so it was lost when the page was reloaded. Open the files again.",
 
     // The evidence of a case.

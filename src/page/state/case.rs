@@ -7,6 +7,7 @@ use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::{Case, CaseReport, Variant};
 use monscope_view::page_url::Symptom;
 use monscope_view::source::recording::Recording;
+use serde::{Deserialize, Serialize};
 use web_sys::File;
 
 use crate::protocol::Progress;
@@ -41,30 +42,38 @@ impl<T> Deref for Shared<T> {
 }
 
 /// Why evidence is being read.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum SubmissionCause {
     NewCase,
     /// Files were added. Holds the number of files that the case already had.
     FilesAdded(usize),
     FileRemoved,
-    /// The user has asked for the [`PreviousCase`].
+    /// The user has asked for [`CaseState::previous`].
     Reopened,
     Example(Symptom),
     /// The evidence is an imported cluster in a scenario that came from a link or from the custom element.
     Document,
 }
 
+impl SubmissionCause {
+    const fn is_from_user(self) -> bool {
+        !matches!(self, Self::Example(_) | Self::Document)
+    }
+}
+
 /// The complete evidence of a case, for the worker to read.
 pub(crate) struct Submission {
     pub cause: SubmissionCause,
     pub files: Vec<File>,
-    /// Whether the evidence was restored from storage after a reload.
+    /// Whether the evidence was restored after a reload.
     pub is_restored: bool,
+    /// Whether the evidence was read from session storage.
+    pub is_stored: bool,
 }
 
 impl Submission {
     pub(crate) const fn new(cause: SubmissionCause, files: Vec<File>) -> Self {
-        Self { cause, files, is_restored: false }
+        Self { cause, files, is_restored: false, is_stored: false }
     }
 
     /// Whether the evidence was submitted without a user action.
@@ -80,7 +89,7 @@ impl Submission {
 
     /// Whether the user supplied the evidence. Only such evidence can be extended with more files.
     pub(crate) const fn is_from_user(&self) -> bool {
-        !matches!(self.cause, SubmissionCause::Example(_) | SubmissionCause::Document)
+        self.cause.is_from_user()
     }
 }
 
@@ -90,7 +99,7 @@ pub(crate) struct OpenCase {
     pub case: Case,
     /// The original recording and the anonymized one.
     recordings: [Option<Rc<Recording>>; 2],
-    /// Whether saving the case to session storage failed, so that a reload would lose it.
+    /// Whether the case is not in session storage, so that a reload would lose it.
     pub is_unsaved: bool,
 }
 
@@ -101,18 +110,20 @@ impl OpenCase {
     }
 }
 
-/// The user's case that was closed or replaced last. It can be reopened, or merged into the one that replaced it.
+/// The evidence and the options from which a case can be opened again.
 #[derive(Clone, PartialEq)]
-pub(crate) struct PreviousCase {
+pub(crate) struct CaseInput {
+    pub cause: SubmissionCause,
     pub files: Vec<File>,
-    chosen_method: Option<Method>,
-    is_anonymous: bool,
+    pub chosen_method: Option<Method>,
+    pub is_anonymous: bool,
 }
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct CaseState {
     pub open: Option<Shared<OpenCase>>,
-    pub previous: Option<PreviousCase>,
+    /// The user's case that was closed or replaced last. It can be reopened, or merged into the one that replaced it.
+    pub previous: Option<CaseInput>,
     /// The submission that the worker is reading. The open case stays until that succeeds.
     pub pending: Option<Shared<Submission>>,
     pub progress: Option<Progress>,
@@ -163,6 +174,11 @@ pub(crate) enum CaseChange {
     MarkDerived(String),
     Close,
     Reopen,
+    /// Continues with the [unstored cases](CaseState::unstored_cases) of the page before a reload.
+    TakeOver {
+        current: Option<CaseInput>,
+        previous: Option<CaseInput>,
+    },
 }
 
 impl CaseState {
@@ -193,6 +209,7 @@ impl CaseState {
             CaseChange::MarkDerived(key) => self.derived_cluster_keys.push(key),
             CaseChange::Close => self.close(),
             CaseChange::Reopen => self.reopen(),
+            CaseChange::TakeOver { current, previous } => self.take_over(current, previous),
         }
     }
 
@@ -236,14 +253,56 @@ impl CaseState {
         self.submit(Shared::new(Submission::new(SubmissionCause::Reopened, previous.files)));
     }
 
+    fn take_over(&mut self, current: Option<CaseInput>, previous: Option<CaseInput>) {
+        self.previous = previous;
+        let Some(current) = current else { return };
+
+        // The URL has opened an example.
+        if self.is_busy() {
+            if current.cause.is_from_user() {
+                self.previous = Some(current);
+            }
+            return;
+        }
+
+        self.chosen_method = current.chosen_method;
+        self.is_anonymous = current.is_anonymous;
+        let cause = if current.cause.is_from_user() { SubmissionCause::NewCase } else { current.cause };
+        self.submit(Shared::new(Submission { is_restored: true, ..Submission::new(cause, current.files) }));
+    }
+
+    /// Returns the current case, unless it is stored, and the previous one.
+    pub(crate) fn unstored_cases(&self) -> [Option<CaseInput>; 2] {
+        let current = self.unstored_evidence().map(|evidence| self.input_of(evidence));
+        let is_being_replaced = self.pending.as_ref().is_some_and(|pending| pending.starts_case());
+        let previous = match self.evidence() {
+            Some(evidence) if is_being_replaced && evidence.is_from_user() => Some(self.input_of(&evidence)),
+            _ => self.previous.clone(),
+        };
+        [current, previous]
+    }
+
+    /// Returns the evidence that is being read, or else that of the open case, unless it is stored.
+    fn unstored_evidence(&self) -> Option<&Submission> {
+        match (&self.pending, &self.open) {
+            (Some(pending), _) if !pending.is_stored => Some(pending),
+            (None, Some(open_case)) if open_case.is_unsaved => Some(&open_case.evidence),
+            _ => None,
+        }
+    }
+
+    fn input_of(&self, evidence: &Submission) -> CaseInput {
+        let Self { chosen_method, is_anonymous, .. } = *self;
+        CaseInput { cause: evidence.cause, files: evidence.files.clone(), chosen_method, is_anonymous }
+    }
+
     fn evidence(&self) -> Option<Shared<Submission>> {
         self.open.as_ref().map(|open_case| open_case.evidence.clone())
     }
 
     fn save_as_previous(&mut self, evidence: Option<Shared<Submission>>) {
         if let Some(evidence) = evidence.filter(|evidence| evidence.is_from_user()) {
-            let Self { chosen_method, is_anonymous, .. } = *self;
-            self.previous = Some(PreviousCase { files: evidence.files.clone(), chosen_method, is_anonymous });
+            self.previous = Some(self.input_of(&evidence));
         }
     }
 

@@ -70,6 +70,8 @@ pub(super) fn render_section(page: &PageHandle, open_case: &OpenCase) -> Html {
     let files = &evidence.files;
     // Hide the files of an anonymized report, because their names can identify a cluster.
     let shows_files = evidence.is_from_user() && !page.case.is_anonymous;
+    // An embedded element never stores its case.
+    let warns_of_loss = open_case.is_unsaved && page.storage.is_standalone();
     let (title, hint) = if evidence.is_from_user() {
         (phrase::CaseEvidence, phrase::CaseEvidenceHint)
     } else {
@@ -83,9 +85,9 @@ pub(super) fn render_section(page: &PageHandle, open_case: &OpenCase) -> Html {
                 <ul>{ for files.iter().enumerate().map(|(index, file)| file_row(page, files, index, file)) }</ul>
             }
             <p class="dim">{ page.lang.text(hint) }</p>
-            if open_case.is_unsaved && !site::is_on_disk() {
+            if warns_of_loss && !site::is_on_disk() {
                 <p class="dim">{ page.lang.text(phrase::CaseUnsaved) }</p>
-            } else if open_case.is_unsaved && page.case.example().is_none() && !evidence.is_automatic() {
+            } else if warns_of_loss && page.case.example().is_none() && !evidence.is_automatic() {
                 <p class="dim">{ page.lang.text(phrase::CaseUnsavedOnDisk) }</p>
             }
             <EvidenceForm rows={3} />

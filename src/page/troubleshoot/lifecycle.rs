@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::intake::{prepare_document, text_file};
 use super::worker::use_worker;
-use super::{local_files, storage};
+use super::{handover, local_files, storage};
 use crate::phrase;
 use crate::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
 use crate::state::{Change, PageHandle, Subscription, UpdateRate, View};
@@ -20,6 +20,8 @@ use crate::state::{Change, PageHandle, Subscription, UpdateRate, View};
 #[hook]
 pub fn use_case(page: &PageHandle, standalone: bool) {
     use_automatic_cases(page, standalone);
+    // This replaces the handover of the previous page, which `use_automatic_cases` has taken by then.
+    handover::use_handover(page);
     use_worker(page, standalone);
     use_case_recording(page);
     use_saved_options(page, standalone);
@@ -61,6 +63,12 @@ fn use_automatic_cases(page: &PageHandle, standalone: bool) {
             page.dispatch(Change::Case(CaseChange::DocumentExamined));
         }
 
+        let mut has_taken_over = false;
+        if is_first_render && let Some(change) = handover::take(&page) {
+            has_taken_over = matches!(change, CaseChange::TakeOver { current: Some(_), .. });
+            page.dispatch(Change::Case(change));
+        }
+
         if is_first_render && let Some(token) = &*token {
             local_files::open(&page, token.clone());
         } else if let Some(stays_in_run_view) = unexamined_document
@@ -70,7 +78,7 @@ fn use_automatic_cases(page: &PageHandle, standalone: bool) {
             if !stays_in_run_view {
                 switch_to_report_if_suitable(&page);
             }
-        } else if standalone && (is_first_render || is_troubleshooting) {
+        } else if standalone && !has_taken_over && (is_first_render || is_troubleshooting) {
             // Restore the saved case only if no document was imported: the saved evidence may be outdated, even for
             // the same cluster.
             restore_saved_case(&page);

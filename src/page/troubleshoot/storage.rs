@@ -45,7 +45,7 @@ impl SavedCase {
             self.example.map_or(SubmissionCause::NewCase, SubmissionCause::Example)
         };
         let files = self.files.iter().filter_map(restore_file).collect();
-        dispatch(Submission { is_restored: true, ..Submission::new(cause, files) }.into());
+        dispatch(Submission { is_restored: true, is_stored: true, ..Submission::new(cause, files) }.into());
 
         let (method, is_anonymous): (Option<Method>, bool) = read(OPTIONS_KEY).unwrap_or_default();
         if let Some(method) = method {

@@ -115,7 +115,7 @@ impl DiagnosisTask {
         let Some(page) = self.page_if_current() else { return };
         match outcome {
             Outcome::Case(case) => {
-                let is_unsaved = self.standalone && !storage::save(&self.submission, &case);
+                let is_unsaved = !self.standalone || !storage::save(&self.submission, &case);
                 let open_case = OpenCase::new(self.submission.clone(), *case, is_unsaved);
                 page.dispatch(Change::Case(CaseChange::Open(open_case)));
                 self.show_report(&page);
