@@ -75,7 +75,7 @@ pub(super) fn is_irrelevant(path: &str) -> bool {
 }
 
 /// Whether `name` is one that the page gives to pasted text. Unlike a file, a paste is newer than the input before it.
-pub(super) fn is_paste(name: &str) -> bool {
+pub fn is_paste(name: &str) -> bool {
     let Some(number) = name.rsplit(' ').next().and_then(|number| number.parse::<u64>().ok()) else { return false };
     Lang::ALL.iter().any(|lang| phrase::CasePasted.with("number", number).text(*lang) == name)
 }

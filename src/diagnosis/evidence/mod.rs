@@ -25,4 +25,5 @@ pub(crate) mod timeline;
 pub mod warnings;
 mod watch;
 
+pub use file_names::is_paste;
 pub use reader::{Progress, Reader, Reading, document_evidence};

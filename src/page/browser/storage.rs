@@ -1,6 +1,6 @@
 //! Connects `monscope_view::storage` to the browser's.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;
 
@@ -20,6 +20,8 @@ pub(crate) struct BrowserBackend {
     pub observer: RefCell<Callback<()>>,
     /// The cases that are only in memory, as `troubleshoot::handover` encodes them.
     pub case_handover: RefCell<JsValue>,
+    /// Whether the page is reloading itself with a [`Handover`], so that leaving loses nothing.
+    pub is_reloading: Cell<bool>,
 }
 
 /// The data that is only in memory, which the page passes on when it reloads itself.

@@ -1,12 +1,13 @@
-//! Tells the user about work that is only in memory, and asks before they leave it behind.
+//! Tells the user about work that is only in memory, and asks before they leave work that only this tab has.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Reflect;
+use monscope_view::editor::store::has_edited_private_draft;
 use monscope_view::storage::{Backend, Policy, Work};
 use web_sys::window;
 use yew::prelude::*;
 
-use crate::browser::icon;
+use crate::browser::{StorageHandle, icon};
 use crate::phrase;
 use crate::state::{PageHandle, use_page};
 use crate::widgets::icon_button;
@@ -16,9 +17,9 @@ pub(super) fn UnstoredNotice() -> Html {
     let page = &use_page();
     let dismissed_work = use_state(Vec::new);
     use_storage_updates(page);
+    use_leave_guard(page);
 
     let work = page.storage.unstored_work();
-    use_leave_guard(page, !work.is_empty());
     if page.dialog.is_some() || work.iter().all(|policy| dismissed_work.contains(policy)) {
         return Html::default();
     }
@@ -70,15 +71,26 @@ fn use_storage_updates(page: &PageHandle) {
     });
 }
 
-/// Makes the browser ask before it leaves the page. A permanent listener would keep the page out of some browsers'
-/// back/forward cache.
+/// Whether closing the tab would lose a run, a draft or progress.
+fn has_only_copy(storage: &StorageHandle) -> bool {
+    !storage.unstored_work().is_empty() || has_edited_private_draft(storage)
+}
+
+/// Makes the browser ask before it leaves the page, while the tab has the only copy of the user's work. A permanent
+/// listener would keep the page out of some browsers' back/forward cache.
 #[hook]
-fn use_leave_guard(page: &PageHandle, is_needed: bool) {
+fn use_leave_guard(page: &PageHandle) {
     let storage = page.storage.clone();
-    use_effect_with(is_needed, move |is_needed| {
+    let has_unstored_paste = page.case.has_unstored_paste();
+    let is_needed = has_unstored_paste || has_only_copy(&storage);
+    use_effect_with((is_needed, has_unstored_paste), move |&(is_needed, has_unstored_paste)| {
         let on_before_unload = move |event: &Event| {
+            if storage.backend().is_reloading.get() {
+                return;
+            }
+
             storage.retry();
-            if !storage.unstored_work().is_empty() {
+            if has_unstored_paste || has_only_copy(&storage) {
                 event.prevent_default();
                 // Chrome and Edge before 119 ask only if this is set.
                 let _ = Reflect::set(event, &"returnValue".into(), &true.into());
@@ -86,7 +98,7 @@ fn use_leave_guard(page: &PageHandle, is_needed: bool) {
         };
 
         let mut listener = None;
-        if *is_needed && let Some(window) = window() {
+        if is_needed && let Some(window) = window() {
             let options = EventListenerOptions::enable_prevent_default();
             listener = Some(EventListener::new_with_options(&window, "beforeunload", options, on_before_unload));
         }

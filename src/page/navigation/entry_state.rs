@@ -52,8 +52,7 @@ impl EntryState {
         let text = format!("{} {}", self.to_text(), storage.handover());
         let state = Array::of2(&text.into(), &storage.backend().case_handover.borrow());
         if history.replace_state_with_url(&state, "", address).is_ok() {
-            // Leaving now loses nothing, so the browser must not ask.
-            storage.clear_unstored();
+            storage.backend().is_reloading.set(true);
             let _ = window.location().reload();
         }
     }

@@ -3,6 +3,7 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
+use monscope_diagnosis::evidence::is_paste;
 use monscope_diagnosis::shell::Method;
 use monscope_diagnosis::troubleshoot::{Case, CaseReport, Variant};
 use monscope_view::page_url::Symptom;
@@ -280,6 +281,11 @@ impl CaseState {
             _ => self.previous.clone(),
         };
         [current, previous]
+    }
+
+    /// Whether the current case has pasted text that is not stored. Unlike a file, that may have no other copy.
+    pub(crate) fn has_unstored_paste(&self) -> bool {
+        self.unstored_evidence().is_some_and(|evidence| evidence.files.iter().any(|file| is_paste(&file.name())))
     }
 
     /// Returns the evidence that is being read, or else that of the open case, unless it is stored.

@@ -42,7 +42,7 @@ pub trait Backend {
     fn accepts_private(&self) -> bool {
         true
     }
-    /// Is called when the result of [`Storage::unstored_work`] may have changed.
+    /// Is called when the work that would be lost with the tab may have changed.
     fn on_unstored_change(&self) {}
 }
 
@@ -118,10 +118,6 @@ impl<B: Backend> Storage<B> {
     pub fn handover(&self) -> String {
         let unstored = self.unstored.borrow();
         if unstored.is_empty() { String::new() } else { serde_json::to_string(&*unstored).unwrap_or_default() }
-    }
-
-    pub fn clear_unstored(&self) {
-        self.unstored.take();
     }
 
     pub const fn backend(&self) -> &B {

@@ -44,6 +44,10 @@ impl DraftContent {
         })
     }
 
+    const fn is_edited(&self) -> bool {
+        !self.text.is_empty() && !self.is_copy
+    }
+
     const fn area(&self) -> Area {
         if self.is_private { Area::Session } else { Area::Local }
     }
@@ -83,11 +87,13 @@ impl SavedDraft {
 
     /// Returns whether the draft was stored, and not only kept in memory.
     fn write(&self, storage: &Storage<impl Backend>) -> bool {
-        let DraftContent { text, is_private, is_copy, .. } = &self.content;
-        let has_other_source = *is_copy || format_1::read(storage.backend()).contains(&self.content);
-        let is_work = !text.is_empty() && !has_other_source;
-        let policy = Policy { work: is_work.then_some(Work::Draft), is_private: *is_private };
-        storage.set(self.content.area(), &self.key(), self.to_json(), policy)
+        let is_work = self.content.is_edited() && !format_1::read(storage.backend()).contains(&self.content);
+        let policy = Policy { work: is_work.then_some(Work::Draft), is_private: self.content.is_private };
+        let is_stored = storage.set(self.content.area(), &self.key(), self.to_json(), policy);
+        if self.content.is_private {
+            storage.backend().on_unstored_change();
+        }
+        is_stored
     }
 
     /// Whether another tab has saved a different text under this draft's id.
@@ -95,6 +101,16 @@ impl SavedDraft {
         let Some(stored_json) = storage.get(self.content.area(), &self.key()) else { return false };
         Self::parse(&stored_json).is_none_or(|stored| stored.content.text != self.content.text)
     }
+}
+
+/// Whether the user has edited a private draft, which is lost with the tab even if it is stored.
+pub fn has_edited_private_draft(storage: &Storage<impl Backend>) -> bool {
+    read_drafts(storage, Area::Session).iter().any(|draft| draft.content.is_edited())
+}
+
+fn read_drafts(storage: &Storage<impl Backend>, area: Area) -> Vec<SavedDraft> {
+    let keys = storage.keys(area).into_iter().filter(|key| key.starts_with(KEY_PREFIX));
+    keys.filter_map(|key| storage.get(area, &key)).filter_map(|json| SavedDraft::parse(&json)).collect()
 }
 
 /// One tab's view of the saved drafts.
@@ -171,18 +187,13 @@ impl<B: Backend> DraftStore<B> {
 
         self.others.clear();
         for area in AREAS {
-            for draft in self.read_drafts(area) {
+            for draft in read_drafts(&self.storage, area) {
                 if Some(draft.id) != self.current_id() {
                     let index = self.others.partition_point(|other| other.order > draft.order);
                     self.others.insert(index, draft);
                 }
             }
         }
-    }
-
-    fn read_drafts(&self, area: Area) -> Vec<SavedDraft> {
-        let keys = self.storage.keys(area).into_iter().filter(|key| key.starts_with(KEY_PREFIX));
-        keys.filter_map(|key| self.storage.get(area, &key)).filter_map(|json| SavedDraft::parse(&json)).collect()
     }
 
     fn current_id(&self) -> Option<u64> {

@@ -1,6 +1,6 @@
 use std::rc::Rc;
 
-use super::{DraftContent, DraftStore, TAB_KEY};
+use super::{DraftContent, DraftStore, TAB_KEY, has_edited_private_draft};
 use crate::storage::Area::{Local, Session};
 use crate::storage::test_tab::Tab;
 use crate::storage::{Backend, Storage};
@@ -97,6 +97,25 @@ fn a_private_draft_stays_in_its_tab() {
     tab.create(content("next"));
     assert_eq!(texts(&reload(&tab)), ["next", "secret", "public"]);
     assert_eq!(texts(&new_tab(&tab)), ["next", "public"]);
+}
+
+#[test]
+fn a_private_draft_is_worth_a_question_from_its_first_edit_until_it_is_deleted() {
+    let mut tab = tab_with("public");
+    tab.create(DraftContent { is_copy: true, ..content("secret") });
+    assert!(!has_edited_private_draft(&tab.storage));
+
+    tab.update(content("secret, edited"));
+    assert!(has_edited_private_draft(&tab.storage));
+    assert_eq!(tab.storage.unstored_work(), [], "a stored draft gets no warning");
+
+    open(&mut tab, "public");
+    tab = reload(&tab);
+    assert!(has_edited_private_draft(&tab.storage), "the draft need not be open");
+
+    open(&mut tab, "secret, edited");
+    tab.delete_current();
+    assert!(!has_edited_private_draft(&tab.storage));
 }
 
 #[test]
