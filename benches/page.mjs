@@ -8,7 +8,7 @@ import assert from "node:assert/strict";
 import { parseArgs } from "node:util";
 import { FULL_BROWSER, launch } from "../tests/e2e/browser.mjs";
 import { serve } from "../tests/e2e/server.mjs";
-import { measureActions } from "./actions.mjs";
+import { measureActions, measureUndo } from "./actions.mjs";
 import { measureChapter } from "./chapter.mjs";
 import { measureEditor } from "./editor.mjs";
 import { measureExperiments } from "./experiments.mjs";
@@ -126,6 +126,7 @@ const measurements = {
   experiments: () => measureExperiments(browser, server.origin, settings),
   "figure links": () => measureFigureLinks(browser, server.origin, asked.smoke),
   actions: () => measureActions(browser, server.origin, asked.smoke),
+  undo: () => measureUndo(browser, server.origin, asked.smoke),
   editor: () => measureEditor(browser, server.origin, asked.smoke ? 1 : 21),
   "first visit": (name) => measureStartup(browser, name, { runs }),
   "first visit, processor / 4": (name) => measureStartup(browser, name, { runs, cpuSlowdown: 4 }),
