@@ -97,6 +97,10 @@ fn read_title(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
         scenario.title = read_text(&node, phrase::DocTitle, limits::TITLE_MAX)?;
     }
     scenario.title_translations = lesson::read_translations(doc, "title", phrase::DocTitle, limits::TITLE_MAX)?;
+    // An empty title is shown as "Untitled" in every language, and is not printed.
+    if scenario.title.is_empty() {
+        scenario.title_translations.clear();
+    }
     Ok(())
 }
 
