@@ -351,7 +351,7 @@ impl Facts {
             self.latest_end_by_block.push(Time::ZERO);
         }
         self.flights.push(flight);
-        // Make range queries scan this block until the new message is delivered or lost.
+        // Make range queries scan this block until it is settled.
         if let Some(latest_end) = self.latest_end_by_block.last_mut() {
             *latest_end = Time::MAX;
         }
@@ -384,7 +384,10 @@ impl Facts {
         }
 
         *flight = finished_flight;
-        self.update_latest_end(index / FLIGHTS_PER_BLOCK);
+
+        // A blocked message can arrive after its block was settled.
+        let latest_end = &mut self.latest_end_by_block[index / FLIGHTS_PER_BLOCK];
+        *latest_end = end.max(*latest_end);
 
         if expands_scale(finished_flight.kind) {
             // The time that a message spent blocked is idle time.
