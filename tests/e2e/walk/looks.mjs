@@ -99,7 +99,6 @@ export const LOOKS = {
     const ids = ["WhyTitle", "CodeTitle", "SequenceTitle", "InspectTitle", "LogTitle"];
     const id = walk.choose((await walk.find("tab", "EditorTitle").count()) ? [...ids, "EditorTitle"] : ids);
     walk.note(id);
-    walk.isDraft ||= id === "EditorTitle";
     await walk.find("tab", id).click();
     const collapse = walk.find("button", "PanelCollapse");
     if (await collapse.isVisible()) await collapse.click();
