@@ -6,6 +6,7 @@ import { ROOT, download } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { swipe } from "./fingers.mjs";
 import { urlOf } from "./states/experiments.mjs";
+import { sample } from "./variants.mjs";
 import { until } from "./wait.mjs";
 
 const withPage = harness();
@@ -61,7 +62,7 @@ async function pressAtEdge(app, locator, hasTouch) {
   assert.equal(await app.page.evaluate(() => window.scrollY), scrollY, `${locator} scrolled the article`);
 }
 
-for (const [screen, options] of Object.entries(SCREENS)) {
+for (const [screen, options] of sample(Object.entries(SCREENS), 2)) {
   test(`no view in a frame disturbs a reader who is typing, on a ${screen}`, () =>
     withPage(options, async (app) => {
       for (let first = 0; first < VIEWS.length; first += FRAMES_PER_ARTICLE) {
@@ -71,7 +72,9 @@ for (const [screen, options] of Object.entries(SCREENS)) {
         assert.equal(await app.page.evaluate(() => scrollY), 0);
       }
     }));
+}
 
+for (const [screen, options] of sample(Object.entries(SCREENS), 2, 1)) {
   test(`a reader uses a figure and two lessons, and reads on while they play, on a ${screen}`, async () => {
     let exported;
     await withPage({}, async (app) => (exported = await download(await app.open(urlOf(LESSON)))));

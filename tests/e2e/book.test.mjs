@@ -68,7 +68,7 @@ describe("the book", () => {
       }));
   }
 
-  for (const chapter of ["election", "election.zh"]) {
+  for (const chapter of sample(["election", "election.zh"], 2)) {
     test(`one figure of ${chapter}.md shows each function that its links name`, () =>
       withPage({ clock: "manual" }, async (page) => {
         await open(page, chapter);

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { sample } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -188,7 +189,8 @@ test("a URL that asks for a moment, a part or another story has no first screen"
     const story = "?scenario=leader-dies&notes=wait";
     const options = ["t=5000", "autoplay=0", "autoplay=1", "panel=why", "event=3", "embed=1"];
     const others = [`${story}&show=stage,transport,timeline,why`, "?scenario=leader-dies", "?scenario=sync&notes=wait"];
-    for (const search of [...options.flatMap((option) => [`?${option}`, `${story}&${option}`]), ...others]) {
+    const searches = options.flatMap((option, index) => sample([`?${option}`, `${story}&${option}`], 2, index));
+    for (const search of [...searches, ...others]) {
       await expectParts(await page.open(search), true, search);
     }
 
@@ -246,7 +248,7 @@ const measureCircles = (circles) =>
     return { x: x + width / 2, y: y + width / 2, r: width / 2, fill: getComputedStyle(circle).fill };
   });
 
-for (const [width, height] of [[1366, 657], [1280, 860], [1920, 970], [360, 640], [390, 844]]) {
+for (const [width, height] of sample([[1366, 657], [1280, 860], [1920, 970], [360, 640], [390, 844]], 3)) {
   test(`the preview has the monitors in their places, and no outline of the hidden parts (${width} px)`, () =>
     withPage({ viewport: { width, height }, hasTouch: width < 600 }, async (page) => {
       const wasmRequest = new Promise((resolve) => void page.page.route("**/monscope-page_bg.wasm", resolve));

@@ -16,9 +16,10 @@ const README_FIGURE = /```html\n([^`]*)```/.exec(readFileSync(`${ROOT}README.md`
 const expectText = (page, pattern, scope = page.region) =>
   page.expectVisible(scope.getByText(pattern).filter({ visible: true }).first());
 
-/** Defines a test for each translator's rule. */
+/** Defines a test for each translator's rule. The sample has Firefox's, which a change to the markup can break. */
 function testEachRule(name, run) {
-  for (const rule of RULES) test(`${name} (${rule})`, (t) => run(rule, t));
+  const rules = sample(RULES, RULES.length, RULES.indexOf("Firefox"));
+  for (const rule of rules) test(`${name} (${rule})`, (t) => run(rule, t));
 }
 
 /** Checks that exactly the translatable texts are translated, and returns their number. */
@@ -135,8 +136,7 @@ testEachRule("every view has exactly its translatable texts translated, also as 
   withPage(CALM, async (page) => {
     await startTranslator(page.page, rule, { keepsText: true });
     let translatedCount = 0;
-    // Firefox's rule is the one that a change to the markup can break.
-    for (const state of rule === "Firefox" ? STATES : sample(STATES, 6)) {
+    for (const state of STATES) {
       await t.test(state.name, async () => {
         await bringInto(page, state);
         translatedCount += await expectExactTranslation(page);

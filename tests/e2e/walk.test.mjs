@@ -20,8 +20,8 @@ const SCREENS = [
 ];
 const SEEDS = Array.from({ length: 120 }, (_, seed) => seed);
 const FIRST_RULES_OFF_SEED = 100;
-/** Odd, so that eight consecutive seeds of the sample cover each start on each screen. */
-const SAMPLE_STEP = 13;
+/** The five seeds of this sample have every start, screen and state of the storage. */
+const SAMPLE_STEP = 27;
 const ROUNDS = 6;
 /** Five states, so that they combine with all starts and screens, also in the sample. */
 const STORAGES = ["working", "full", "working", "blocked", "working"];
