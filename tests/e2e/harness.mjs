@@ -8,13 +8,21 @@ import { serve } from "./server.mjs";
 export function harness() {
   let server;
   let browser;
+  let startup;
 
-  before(async () => {
+  async function start() {
     server = await serve();
     browser = await launch();
+  }
+
+  before(() => {
+    startup = start();
+    return startup;
   });
 
   after(async () => {
+    // If a filter selects no test, Node does not wait for `before`.
+    await Promise.allSettled([startup]);
     await browser?.close();
     await server?.close();
   });
