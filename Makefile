@@ -5,7 +5,7 @@ ifndef PARALLEL
 .NOTPARALLEL:
 endif
 .PHONY: help run serve test setup build build-quick dist release try examples fmt lint lint-installer doc test-all \
-	test-long test-wasm test-sphinx test-page test-page-long test-optimized test-browsers \
+	test-long test-wasm test-sphinx test-page test-page-smoke test-page-long test-optimized test-browsers \
 	test-ceph examples-all branches bench test-exhaustive bench-page \
 	bench-smoke lint-native lint-web lint-shell shots book figures links clean notices test-classroom \
 	test-variants test-install lint-sources lint-format lint-js lint-python lint-collection-scripts
@@ -37,7 +37,6 @@ quick_page := $(patsubst %,./%.test.mjs,address cluster code compare drafts edit
 	first-screen keyboard layout lesson navigation page practice rules story troubleshoot why)
 optimized_page := ./installed.test.mjs ./weight.test.mjs
 long_page = $(filter-out $(quick_page) $(optimized_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
-sampled_page = $(shell cd tests/e2e && grep -l variants.mjs ./*.test.mjs)
 sphinx_tests = $(env) PYTHONPATH=target/embed/python "$$SPHINX_PYTHON" -m unittest discover -s tests/sphinx
 page_tests = cd tests/e2e && node --test --test-concurrency=2 --test-reporter=spec
 
@@ -175,6 +174,9 @@ test-wasm:
 test-page: tests/e2e/node_modules/.complete
 	$(env) $(page_tests) $(quick_page)
 
+test-page-smoke: tests/e2e/node_modules/.complete
+	$(env) $(page_tests) --test-only $(long_page)
+
 test-page-long: tests/e2e/node_modules/.complete
 	$(env) $(page_tests) $(long_page)
 
@@ -183,7 +185,7 @@ test-variants test-classroom examples-all: export MONSCOPE_ALL_VARIANTS := 1
 test-variants: book
 	.ci/examples
 	$(sphinx_tests) -p test_sites.py
-	$(env) $(page_tests) $(filter-out ./classroom.test.mjs,$(sampled_page))
+	$(env) $(page_tests) $(quick_page) $(filter-out ./classroom.test.mjs,$(long_page))
 
 test-classroom: tests/e2e/node_modules/.complete
 	$(env) $(page_tests) ./classroom.test.mjs

@@ -331,6 +331,30 @@ fn the_page_has_no_inline_styles_or_script_urls() {
 }
 
 #[test]
+fn every_file_of_browser_tests_has_a_test_in_ci() {
+    // These need the optimized page, or take minutes.
+    const ONLY_IN_TEST_LONG: &[&str] = &["installed", "memory", "weight"];
+
+    let makefile = read("Makefile");
+    let (_, main_files) = makefile.split_once("quick_page := ").expect("the list of the main browser tests");
+    let (main_files, _) = main_files.split_once(')').expect("the end of the list");
+    let main_files: Vec<&str> = main_files.split([',', ' ', '\t']).collect();
+
+    let mut errors = Vec::new();
+    for file in files() {
+        let Some(name) = file.path.strip_prefix("tests/e2e/").and_then(|name| name.strip_suffix(".test.mjs")) else {
+            continue;
+        };
+        let is_exempt = name.starts_with("browsers/") || ONLY_IN_TEST_LONG.contains(&name);
+        let is_in_ci = main_files.contains(&name) || file.text.contains("SMOKE");
+        if !is_in_ci && !is_exempt {
+            errors.push(format!("{}: give at least one test the options `SMOKE`", file.path));
+        }
+    }
+    assert_no_errors(&errors);
+}
+
+#[test]
 fn the_versions_of_the_tools_agree() {
     let versions = read(".ci/versions");
     let version = |name: &str| {

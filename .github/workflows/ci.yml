@@ -36,3 +36,5 @@ jobs:
           path: ~/.cache/monscope/tools
           key: tools-${{ hashFiles('.ci/versions', '.ci/sphinx*.txt') }}
       - run: .ci/run
+      # `.ci/run` takes only a sample of these, to finish in time on two slow cores.
+      - run: make test-page-long

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -32,7 +33,7 @@ async function withApi(use) {
   return answer;
 }
 
-test("a cluster runs, is steered and travels in time, both ways", async () => {
+test("a cluster runs, is steered and travels in time, both ways", SMOKE, async () => {
   const seen = await withApi(() => {
     const c = window.start;
     const first = c.step();
@@ -58,7 +59,7 @@ test("a cluster runs, is steered and travels in time, both ways", async () => {
   assert.deepEqual(seen.forth, seen.then);
 });
 
-test("a snapshot has what the interface promises, in plain values only", async () => {
+test("a snapshot has what the interface promises, in plain values only", SMOKE, async () => {
   const { snapshot, events, strange } = await withApi(() => {
     const c = window.start;
     c.runUntil(11_000);
@@ -89,7 +90,7 @@ test("a snapshot has what the interface promises, in plain values only", async (
   );
 });
 
-test("a snapshot describes the messages in flight and the cut links", async () => {
+test("a snapshot describes the messages in flight and the cut links", SMOKE, async () => {
   const { messages, links } = await withApi(() => {
     const cluster = new window.api.Cluster("monitors 3\nlatency 50ms..50ms\nat 1ms cut 0 - 1");
     cluster.runUntil(10);
@@ -102,7 +103,7 @@ test("a snapshot describes the messages in flight and the cut links", async () =
   assert.equal(link.cut, true);
 });
 
-test("the document of a run replays it, what was done by hand included", async () => {
+test("the document of a run replays it, what was done by hand included", SMOKE, async () => {
   const { same, document, seed } = await withApi(() => {
     const { Cluster } = window.api;
     const c = new Cluster("monitors 5\nseed 18446744073709551615\nat 12s kill 0");
@@ -120,7 +121,7 @@ test("the document of a run replays it, what was done by hand included", async (
   assert.equal(seed, "18446744073709551615");
 });
 
-test("wrong arguments throw a MonscopeError with a path, and change nothing", async () => {
+test("wrong arguments throw a MonscopeError with a path, and change nothing", SMOKE, async () => {
   const { refused, same } = await withApi(() => {
     const { Cluster } = window.api;
     const c = window.start;
@@ -166,7 +167,7 @@ test("wrong arguments throw a MonscopeError with a path, and change nothing", as
   assert.match(errors.text.message, /^line 2, column 7: `kil` is not an action; did you mean `kill`\?/);
 });
 
-test("a freed cluster says so", async () => {
+test("a freed cluster says so", SMOKE, async () => {
   const gone = await withApi(() => {
     window.start.free();
     window.start.free();
@@ -175,7 +176,7 @@ test("a freed cluster says so", async () => {
   assert.match(gone.message, /^this cluster no longer exists/);
 });
 
-test("without init() it says what to do", () =>
+test("without init() it says what to do", SMOKE, () =>
   withPage({}, async (page) => {
     await page.openFixture("blank.html");
     const message = await page.page.evaluate(async () => {
@@ -189,7 +190,7 @@ test("without init() it says what to do", () =>
     assert.match(message, /`await init\(\)` first/);
   }));
 
-test("a long run gives all of its events, and null stands for the end", async () => {
+test("a long run gives all of its events, and null stands for the end", SMOKE, async () => {
   const { ids, at, later, ends } = await withApi(() => {
     const c = window.start;
     const ids = c.runUntil(7_200_000).map((event) => event.id);
@@ -205,7 +206,7 @@ test("a long run gives all of its events, and null stands for the end", async ()
   assert.deepEqual(ends, ["user", null]);
 });
 
-test("every action can be applied, and its event names it", async () => {
+test("every action can be applied, and its event names it", SMOKE, async () => {
   const { actions, events } = await withApi(() => {
     const link = { from: 0, to: 1 };
     const message = { message: "lease", ...link, ordinal: 999 };
@@ -234,7 +235,7 @@ test("every action can be applied, and its event names it", async () => {
   assert.equal(events.find((event) => event.do === "restart").action, "restart 3");
 });
 
-test("after a removal, the fields for ranks and for monitors differ, and events() selects by time and id", async () => {
+test("after a removal, rank and monitor fields differ, and events() selects by time and id", SMOKE, async () => {
   const { snapshot, all, selected } = await withApi(async () => {
     // A second call is harmless.
     await window.api.default();
@@ -252,7 +253,7 @@ test("after a removal, the fields for ranks and for monitors differ, and events(
   assert.deepEqual(selected, afterRemoval.filter(({ at_ms }) => at_ms <= 20_000));
 });
 
-test("an episode is undecided until its conclusion, and can end without a quorum", async () => {
+test("an episode is undecided until its conclusion, and can end without a quorum", SMOKE, async () => {
   const { early, late } = await withApi(() => {
     const cluster = new window.api.Cluster("monitors 3\nat 20s kill a\nat 120s kill b");
     cluster.runUntil(21_000);
@@ -269,7 +270,7 @@ test("an episode is undecided until its conclusion, and can end without a quorum
   ]);
 });
 
-test("entry.js has the API, and defines the element", () =>
+test("entry.js has the API, and defines the element", SMOKE, () =>
   withPage({}, async (page) => {
     await page.openFixture("blank.html");
     const types = await page.page.evaluate(async () => {
@@ -280,7 +281,7 @@ test("entry.js has the API, and defines the element", () =>
     page.assertNoComplaints();
   }));
 
-test("a cluster reads status output with the same reader as the page", async () => {
+test("a cluster reads status output with the same reader as the page", SMOKE, async () => {
   const names = await withApi(() => {
     const quoted = "> $ ceph -s\n>   services:\n>     mon: 3 daemons, quorum elm,oak (age 5m), out of quorum: yew\n";
     return new window.api.Cluster(quoted).snapshot().monitors.map(({ name }) => name);

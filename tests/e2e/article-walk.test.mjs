@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { VIEWS, frameOf, openArticle, readArticle } from "./article.mjs";
 import { harness } from "./harness.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 import { Random } from "./walk/random.mjs";
 
 const withPage = harness();
@@ -112,7 +112,7 @@ async function walk(app, random, embed, steps) {
 for (const seed of sample(SEEDS, SAMPLE.step, SAMPLE.offset)) {
   const embed = EMBEDS[seed % EMBEDS.length];
   const [screen, viewport] = Object.entries(SCREENS)[Math.floor(seed / EMBEDS.length)];
-  test(`walk ${seed} in an article, on a ${screen}: ${embed.split(/ title=|>/)[0]}>`, () =>
+  test(`walk ${seed} in an article, on a ${screen}: ${embed.split(/ title=|>/)[0]}>`, SMOKE, () =>
     withPage({ clock: "manual", viewport }, async (app) => {
       const steps = [];
       await walk(app, new Random(seed), embed, steps).catch((error) => {

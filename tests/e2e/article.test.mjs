@@ -6,7 +6,7 @@ import { ROOT, download } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { swipe } from "./fingers.mjs";
 import { urlOf } from "./states/experiments.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 import { until } from "./wait.mjs";
 
 const withPage = harness();
@@ -115,7 +115,7 @@ for (const [screen, options] of sample(Object.entries(SCREENS), 2, 1)) {
   });
 }
 
-test("a frame has its keys after a click, and a dialog in it gets the focus without scrolling the article", () =>
+test("a frame has its keys after a click, and a dialog in it gets the focus without scrolling the article", SMOKE, () =>
   withPage(SCREENS.laptop, async (app) => {
     await openArticle(app, frameOf("/docs/monscope/?scenario=leader-dies&t=9000&autoplay=0"));
     const frame = app.page.frameLocator("iframe");
@@ -231,7 +231,7 @@ test("an article from the search opens in a new tab", () =>
     assert.equal(await app.page.title(), "An article");
   }));
 
-test("the wheel over the timeline of a frame scrolls the article", () =>
+test("the wheel over the timeline of a frame scrolls the article", SMOKE, () =>
   withPage(SCREENS.laptop, async (app) => {
     // The timeline of a comparison can be zoomed.
     await openArticle(app, frameOf("/docs/monscope/?scenario=classic-vs-connectivity&t=9000&autoplay=0"));

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { ELECTING, STATES, bringInto } from "./states.mjs";
 import { openOverlays } from "./states/overlays.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 
 const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
 const SIZES = [
@@ -39,7 +39,7 @@ async function inColours(page, colorScheme) {
   await page.settle();
 }
 
-test("axe-core finds nothing wrong with anything that can be open", (t) =>
+test("axe-core finds nothing wrong with anything that can be open", SMOKE, (t) =>
   withPage({ reducedMotion: "reduce" }, async (page) => {
     // Put there by the browser itself, as an extension would be: the page's policy stays in force.
     await page.page.addInitScript({ path: AXE });
@@ -62,7 +62,7 @@ test("axe-core finds nothing wrong with anything that can be open", (t) =>
   }),
 );
 
-test("axe-core finds nothing wrong with the More menu of a phone, which holds the overlays", () =>
+test("axe-core finds nothing wrong with the More menu of a phone, which holds the overlays", SMOKE, () =>
   withPage({ reducedMotion: "reduce", viewport: SIZES[2] }, async (page) => {
     await page.page.addInitScript({ path: AXE });
     await page.open(ELECTING);
@@ -72,7 +72,7 @@ test("axe-core finds nothing wrong with the More menu of a phone, which holds th
   }));
 
 for (const [file, viewport] of Object.entries({ "primer.html": SIZES[0], "primer.zh.html": SIZES[2] })) {
-  test(`axe-core finds nothing wrong with ${file}`, () =>
+  test(`axe-core finds nothing wrong with ${file}`, SMOKE, () =>
     withPage({ reducedMotion: "reduce", viewport }, async (page) => {
       await page.page.addInitScript({ path: AXE });
       await page.page.goto(`${page.origin}/docs/monscope/${file}`);

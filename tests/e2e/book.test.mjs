@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { describe, test } from "node:test";
 import { PRIMER_FIGURES } from "./content.mjs";
 import { harness } from "./harness.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -31,7 +31,7 @@ const timeOf = (element) => element.evaluate((host) => host.cluster.snapshot().a
 const expectationsOf = (element) => element.evaluate((host) => host.cluster.scenario().expect);
 
 describe("the book", () => {
-  test("the chapters are the pages of docs/ and the changelog", () => {
+  test("the chapters are the pages of docs/ and the changelog", SMOKE, () => {
     const pages = readdirSync(docs).filter((name) => name.endsWith(".md") && name !== "SUMMARY.md");
     const stems = pages.map((name) => name.replace(/\.md$/, ""));
     assert.deepEqual([...stems, "CHANGELOG"].sort(), chapters.toSorted());
@@ -102,7 +102,7 @@ describe("the book", () => {
       assert.ok(bar.y + bar.height <= figure.y + 1, `the bar is at ${bar.y}, and the figure at ${figure.y}`);
     }));
 
-  test("Play repeats a figure's event, and its arrow keys do not change the chapter", () =>
+  test("Play repeats a figure's event, and its arrow keys do not change the chapter", SMOKE, () =>
     withPage({}, async (page) => {
       await open(page, "election");
       const element = page.page.locator(".scenario mon-figure").first();
@@ -133,7 +133,7 @@ describe("the book", () => {
       }));
   }
 
-  test("without JavaScript, a figure is an image in the language of the page, and the pseudocode is text", () =>
+  test("without JavaScript, a figure is an image in the language of the page, and the pseudocode is text", SMOKE, () =>
     withPage({ javaScriptEnabled: false }, async (page) => {
       await open(page, "election.zh");
       const image = page.page.locator("mon-figure img").first();

@@ -7,7 +7,7 @@ import path from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 
 const PROGRAM = process.env.MONSCOPE || fileURLToPath(new URL("../../target/bin/monscope", import.meta.url));
 const DIST = fileURLToPath(new URL("../../dist", import.meta.url));
@@ -172,7 +172,7 @@ for (const { pages, verdict, status, summary } of [
 ]) {
   const opened = sample(Object.keys(pages), 5);
   for (const [name, html] of Object.entries(pages)) {
-    test(`a page with ${name} ${verdict}`, { timeout: 60_000 }, async () => {
+    test(`a page with ${name} ${verdict}`, { ...SMOKE, timeout: 60_000 }, async () => {
       check(html, status, summary);
       if (opened.includes(name)) await assertInChromium(pages === WORKING);
     });
@@ -180,10 +180,10 @@ for (const { pages, verdict, status, summary } of [
 }
 
 for (const [name, html] of Object.entries(UNCHECKED)) {
-  test(`a page with ${name} is unchecked`, () => check(html, 0, /1 unchecked page/));
+  test(`a page with ${name} is unchecked`, SMOKE, () => check(html, 0, /1 unchecked page/));
 }
 
-test("standard input needs no script", () => {
+test("standard input needs no script", SMOKE, () => {
   const { stdout } = spawnSync(PROGRAM, ["check", "-"], { input: OTHER_LOADER + FIGURE, encoding: "utf8" });
   assert.match(stdout, /no problems/);
 });

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { LESSONS, STORIES } from "./content.mjs";
 import { harness } from "./harness.mjs";
 import { crowded, outOfSight } from "./legibility.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 
 const withPage = harness();
 const SCREENS = [
@@ -62,7 +62,7 @@ async function walk(page, entry, { lang, presents = false }, check) {
   if (entry === EXERCISE) assert.match(await column.getByRole("heading", { level: 1 }).innerText(), /\b10\b/);
 }
 
-test("a Chinese font is installed", () =>
+test("a Chinese font is installed", SMOKE, () =>
   withPage({}, async ({ page }) => {
     const draw = async (character) => {
       await page.setContent(character);
@@ -85,7 +85,7 @@ async function findProblems(page, { isSmall = false, minFontPx = 0 }) {
 
 for (const [setupIndex, setup] of SETUPS.entries()) {
   const { name, lang, width, height, hasTouch = false } = setup;
-  test(`the stories and lessons fit the ${name} (${lang})`, () =>
+  test(`the stories and lessons fit the ${name} (${lang})`, SMOKE, () =>
     withPage({ viewport: { width, height }, hasTouch, clock: "manual" }, async (page) => {
       const problems = [];
       for (const entry of sample(ENTRIES, ENTRIES.length, setupIndex * STRIDE)) {

@@ -6,10 +6,11 @@ import { harness } from "./harness.mjs";
 import { MonscopePage } from "./monscope-page.mjs";
 import { lessonOf } from "./states/lesson.mjs";
 import { openLogs, recorded } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
-test("a clock that is ahead expires the monitor's lease and raises MON_CLOCK_SKEW", () =>
+test("a clock that is ahead expires the monitor's lease and raises MON_CLOCK_SKEW", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(`?t=10000&autoplay=0&s=${encodeURIComponent("monitors 3\noverlays leases\nat 0s boot")}`);
     const warning = page.region.locator("[part=stage]").getByText("MON_CLOCK_SKEW: clock skew detected on mon.c");

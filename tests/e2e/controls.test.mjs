@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { SANDBOX, scenarioOf } from "./states/experiments.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const LAPTOP = { width: 1366, height: 768 };
@@ -25,7 +26,7 @@ test("Space plays and pauses after a click on a tool or a monitor, and presses a
     assert.ok(await page.button("Play").isVisible());
   }));
 
-test("a tool acts once on a double click, and never reverses its own effect", () =>
+test("a tool acts once on a double click, and never reverses its own effect", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(SANDBOX);
     let count = 0;
@@ -90,7 +91,7 @@ test("a key selects no tool on a page that does not show the tools", () =>
     assert.equal(await countActions(page), 0);
   }));
 
-test("the digits open the tabs in order, N and B step, and Help starts with the legend", () =>
+test("the digits open the tabs in order, N and B step, and Help starts with the legend", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&t=13000&autoplay=0");
     for (const [index, tab] of (await page.region.getByRole("tab").all()).entries()) {

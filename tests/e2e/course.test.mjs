@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { LESSONS } from "./content.mjs";
 import { harness } from "./harness.mjs";
 import { LESSON, lessonOf } from "./states/lesson.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 import { until } from "./wait.mjs";
 
 const withPage = harness();
@@ -82,7 +82,7 @@ test("a task that is solved before any monitor reacts plays on to its conclusion
     assert.doesNotMatch(await page.monitor("a").getAttribute("aria-label"), /leader/);
   }));
 
-test("in front of a class, a question waits until its answer is revealed", () =>
+test("in front of a class, a question waits until its answer is revealed", SMOKE, () =>
   withPage({ viewport: { width: 1920, height: 1080 } }, async (page) => {
     await page.open(`${LESSON}&present=1`);
     const { story, button } = lessonOf(page);
@@ -117,7 +117,7 @@ test("a remote stops at the last step, and only the button opens the next lesson
     await lessonOf(page).heading("When will mon.a call an election?").waitFor();
   }));
 
-test("what is to be tried is checked by its condition", () =>
+test("what is to be tried is checked by its condition", SMOKE, () =>
   withPage({ clock: "manual" }, async (page) => {
     const text = 'monitors 3\nat 0s boot\nnote 5s "All is well."\nask 5s "Stop it." "leader none"*';
     await page.open(`?s=${encodeURIComponent(text)}`);
@@ -159,7 +159,7 @@ test("whoever opens another run in the midst of a question sees all of it", () =
     page.assertNoComplaints();
   }));
 
-test("the page around an element is told what was answered", () =>
+test("the page around an element is told what was answered", SMOKE, () =>
   withPage({ clock: "manual", viewport: { width: 360, height: 740 } }, async (page) => {
     await page.openFixture("lesson.html");
     await page.page.evaluate(() => {
@@ -350,7 +350,7 @@ for (const { lang, viewport } of [
 const RELEASED = JSON.parse(readFileSync(new URL("fixtures/questions-f725a9c.json", import.meta.url), "utf8"));
 
 for (const [lang, lessons] of Object.entries(RELEASED)) {
-  test(`every guess that f725a9c saved still counts (${lang})`, () =>
+  test(`every guess that f725a9c saved still counts (${lang})`, SMOKE, () =>
     withPage({}, async (page) => {
       await page.open(`?src=course/03-the-leader-dies/lesson.${lang}.txt&lang=en`);
       const wrong = lessons.map(([first]) => first);

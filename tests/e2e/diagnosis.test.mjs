@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { diagnose, monStat, openLogs, pasted, recorded, reportOf, submit } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -27,7 +28,7 @@ test("a report on healthy input states its limits, opens the guide, and simulate
     page.assertNoComplaints();
   }));
 
-test("what keeps a monitor out is shown, and still known after a reload", () =>
+test("what keeps a monitor out is shown, and still known after a reload", SMOKE, () =>
   withPage({}, async (page) => {
     const answer = (name, rank, state, quorum, third) => {
       const mons = ["10.9.0.1", "10.9.0.2", third].map((addr, nth) => ({ name: "abc"[nth], addr: `${addr}:6789/0` }));
@@ -69,7 +70,7 @@ test("what can't be read is refused, and nothing on the stage is lost", () =>
     page.assertNoComplaints();
   }));
 
-test("a link can go into a public ticket: one press takes all names out", () =>
+test("a link can go into a public ticket: one press takes all names out", SMOKE, () =>
   withPage({}, async (page) => {
     await diagnose(page, monStat("0,1 a,b").replaceAll(/\b([a-e])=/g, "acme-$1=").replace(" a,b", " acme-a,acme-b"));
     await page.share("Link");
@@ -143,7 +144,7 @@ test("a bare monmap is not called healthy, also after a reload", () =>
     page.assertNoComplaints();
   }));
 
-test("a crafted fsid in a link does not reach a command", () =>
+test("a crafted fsid in a link does not reach a command", SMOKE, () =>
   withPage({}, async (page) => {
     const scenario = 'monitors 3\nfsid "x; echo HELLO #"\nimported "ceph status" outside a\nmon a starts down';
     await page.open(`?autoplay=0&s=${encodeURIComponent(scenario)}`);
@@ -165,7 +166,7 @@ test("several status files are diagnosed together, and an empty one counts", () 
     page.assertNoComplaints();
   }));
 
-test("status output and logs are diagnosed together", () =>
+test("status output and logs are diagnosed together", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0");
     const logs = await openLogs(page, await recorded("wrong-key", /\.gz$/));

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { ROOT, createFolder, download, fileUrl, openFile } from "./disk.mjs";
 import { expectFailover } from "./failover-figure.mjs";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const LOADER = '<script src="m/monscope-offline.js"></script>';
@@ -25,7 +26,7 @@ const expectAllStarted = ({ page }) =>
     return elements.length > 0 && elements.every((element) => element["cluster"]);
   });
 
-test("the application, the primer and the manual run, and link to each other", () =>
+test("the application, the primer and the manual run, and link to each other", SMOKE, () =>
   withPage({}, async (page) => {
     await openFile(page, fileUrl(createSite(""), "m/index.html"));
     await (await page.gallery()).getByRole("link", { name: /^How Ceph monitors elect/ }).click();
@@ -63,7 +64,7 @@ for (const site of ["html", "figures/html", "figures/sphinx", "figures/mdbook"])
     }));
 }
 
-test("the loader converts both kinds of block, with their options, and replaces no global", () =>
+test("the loader converts both kinds of block, with their options, and replaces no global", SMOKE, () =>
   withPage({}, async (page) => {
     const blocks = ["mon-figure", "monscope"].map((it) => `<pre><code class="language-${it}">monitors 3</code></pre>`);
     const before = "<script>window.originals = { fetch, Worker, URL }</script>";

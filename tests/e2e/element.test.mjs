@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
-import { SLOW_VARIANT } from "./variants.mjs";
+import { SLOW_VARIANT, SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -39,7 +39,7 @@ const expectMonitors = (page, count) =>
     count,
   );
 
-test("attributes say what is shown, and changes are followed while it lives", () =>
+test("attributes say what is shown, and changes are followed while it lives", SMOKE, () =>
   withBody(`<mon-scope scenario="one-way-link" seed="9" t="5000" speed="0.05" theme="dark"
     embed></mon-scope>`, async (page) => {
     await told(page, "ready");
@@ -175,7 +175,7 @@ for (const { tag, start } of [{ tag: "mon-scope", start: "t" }, { tag: "mon-figu
     }));
 }
 
-test("it tells what happens, after the call that caused it; who listens may steer", () =>
+test("it tells what happens, after the call that caused it; who listens may steer", SMOKE, () =>
   withBody('<mon-scope id="told" scenario="leader-dies"></mon-scope>', async (page) => {
     assert.deepEqual(await told(page, "ready"), [{}]);
     const { count, kinds } = await ask(page, async (element) => {
@@ -307,7 +307,7 @@ test("colours, height and parts can be styled from outside, and the page's schem
     );
   }));
 
-test("a scenario's text is never markup", () =>
+test("a scenario's text is never markup", SMOKE, () =>
   withBody('<mon-scope id="hostile"></mon-scope>', async (page) => {
     const attacks = [
       "<script>window.harmed = 1</script>",

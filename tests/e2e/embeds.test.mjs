@@ -9,7 +9,7 @@ import { isDeepStrictEqual } from "node:util";
 import { expectFailover } from "./failover-figure.mjs";
 import { harness } from "./harness.mjs";
 import { SITE_BASE } from "./server.mjs";
-import { SLOW_VARIANT } from "./variants.mjs";
+import { SLOW_VARIANT, SMOKE } from "./variants.mjs";
 import { printedUrl } from "./wait.mjs";
 
 const withPage = harness();
@@ -100,7 +100,7 @@ describe("embeds", () => {
     { tool: "mdBook", address: "mdbook/dies.html", hasDark: true },
     { tool: "Vite", address: "vite/", hasDark: true },
   ]) {
-    test(`a page made with ${tool} has two clusters side by side, and each elects its leader`, () =>
+    test(`a page made with ${tool} has two clusters side by side, and each elects its leader`, SMOKE, () =>
       withPage({ clock: "manual" }, async (page) => {
         await page.page.goto(`${page.origin}/embed/${address}`);
         await expectLeaders(page, 2);
@@ -279,7 +279,7 @@ describe("embeds", () => {
     }
   }
 
-  test("the Sphinx directive shows a comparison", () =>
+  test("the Sphinx directive shows a comparison", SMOKE, () =>
     withPage({}, async (page) => {
       await page.page.goto(`${page.origin}/embed/sphinx/compare.html`);
       for (const lease of ["5s", "2s"]) {
@@ -298,7 +298,7 @@ describe("embeds", () => {
       assert.equal(await captions.count(), 2);
     }));
 
-  test("the lines of the README work when pasted", () =>
+  test("the lines of the README work when pasted", SMOKE, () =>
     withPage({ clock: "manual" }, async (page) => {
       await page.page.goto(`${page.origin}/embed/html/`);
       await expectFailover(page);

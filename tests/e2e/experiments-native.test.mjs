@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
 import { CRASH, openExperiment, rowsOf, scenarioOf, search, sweepLease, urlOf } from "./states/experiments.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const PROGRAM = process.env.MONSCOPE || fileURLToPath(new URL("../../target/bin/monscope", import.meta.url));
 const withPage = harness();
@@ -13,7 +14,7 @@ const withPage = harness();
 const run = (command, ...args) =>
   execFileSync(PROGRAM, [command, "-", ...args], { input: CRASH, encoding: "utf8", stdio: "pipe" });
 
-test("a sweep measures the same times", () =>
+test("a sweep measures the same times", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(urlOf(CRASH));
     const sheet = await openExperiment(page, "Sweep");
@@ -26,7 +27,7 @@ test("a sweep measures the same times", () =>
     assert.deepEqual((await rowsOf(sheet, /^Longest time/)).map((row) => row.slice(1)), native);
   }));
 
-test("a search finds the same scenario", () =>
+test("a search finds the same scenario", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(urlOf(CRASH));
     const sheet = await openExperiment(page, "Find");

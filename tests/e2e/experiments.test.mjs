@@ -7,7 +7,7 @@ import {
 } from "./states/experiments.mjs";
 import { LESSON } from "./states/lesson.mjs";
 import { monStat, simulateCluster } from "./states/troubleshoot.mjs";
-import { SLOW_VARIANT, sample } from "./variants.mjs";
+import { SLOW_VARIANT, SMOKE, sample } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -88,7 +88,7 @@ test("the added fault waits for the startup of every variant", () =>
     page.assertNoComplaints();
   }));
 
-test("the lease preset shows faster failover and needless elections", () =>
+test("the lease preset shows faster failover and needless elections", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(SANDBOX);
     const sheet = await openExperiment(page, "Sweep");
@@ -196,7 +196,7 @@ test("a search for another condition reports ignored actions, and what it did no
     page.assertNoComplaints();
   }));
 
-test("the sheet works by keyboard, and returns the focus", () =>
+test("the sheet works by keyboard, and returns the focus", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(urlOf(CRASH));
     const { keyboard } = page.page;

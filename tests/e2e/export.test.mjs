@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -33,7 +34,7 @@ const parse = (page, text) =>
 const address = (text, more = "") => `?autoplay=0${more}#s=${encodeURIComponent(text)}`;
 
 for (const colorScheme of ["light", "dark"]) {
-  test(`the picture is a file of its own in the colours of the page (${colorScheme})`, () =>
+  test(`the picture is a file of its own in the colours of the page (${colorScheme})`, SMOKE, () =>
     withPage({ colorScheme }, async (page) => {
       await page.open("?scenario=leader-dies&t=25482&autoplay=0");
       const { name, bytes } = await save(page, "Image (SVG)");
@@ -53,7 +54,7 @@ for (const colorScheme of ["light", "dark"]) {
     }));
 }
 
-test("a hostile title stays text, in the picture and in the file's name", () =>
+test("a hostile title stays text, in the picture and in the file's name", SMOKE, () =>
   withPage({}, async (page) => {
     const title = `<script>alert(1)</script> &amp; ]]> <b onclick=x> ../x\u202egpj`;
     await page.open(address(`title ${title}\nmonitors 3\n`, "&t=1000"));
@@ -187,7 +188,7 @@ for (const [run, search, count] of [
   ["a story: one of each note", "?scenario=leader-dies&autoplay=0", 11],
   ["any other run: one of each deed and each leader", address("title Mine\nmonitors 3\nat 12s kill 0\n"), 2],
 ]) {
-  test(`slides of ${run}`, () =>
+  test(`slides of ${run}`, SMOKE, () =>
     withPage({}, async (page) => {
       await page.open(search);
       const { name, bytes } = await save(page, "One image per step (ZIP)");

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { POLICY } from "./server.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const DESKTOP = { clock: "manual", viewport: { width: 716, height: 768 } };
@@ -37,7 +38,7 @@ async function open(page, attributes) {
   };
 }
 
-test("a click applies the first possible action, and plays to its conclusion", () =>
+test("a click applies the first possible action, and plays to its conclusion", SMOKE, () =>
   withPage(DESKTOP, async (page) => {
     const { figure, monitor, tooltip, caption, stopped } = await open(page, 'actions="kill *; restart *"');
     const hint = figure.getByText(HINT);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 /** @typedef {import("./monscope-page.mjs").MonscopePage} Page */
 
@@ -65,7 +66,7 @@ for (const width of [1366, 360]) {
     }));
 }
 
-test("the listing of a fenced block follows steps, Play, the scrubber and actions", () =>
+test("the listing of a fenced block follows steps, Play, the scrubber and actions", SMOKE, () =>
   withPage({ clock: "manual" }, async (page) => {
     const options = ":id: f\n:view: code\n:mon: b\n:function: victory\n:steps:\n:from: 5s\n:actions: kill b";
     await open(page, `<a href="#f" data-do="kill a" data-play="victory">Fail over</a>
@@ -149,7 +150,7 @@ const selectedName = (page) => page.page.locator(".mon.selected [aria-label]").g
 const shownFunctions = (page) =>
   page.page.getByRole("group", { name: "Code" }).getByRole("list").evaluateAll((all) => all.map((it) => it.ariaLabel));
 
-test("a link shows its function, then its call and its monitor, in any order", () =>
+test("a link shows its function, then its call and its monitor, in any order", SMOKE, () =>
   withPage({ clock: "manual" }, async (page) => {
     await open(page, WALK + figureWith('steps view="code" from="10s"'));
     await page.ready();

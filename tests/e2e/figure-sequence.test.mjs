@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -10,7 +11,7 @@ const body = `<!doctype html><html lang="en"><title>Figure</title>
   <p><a href="#f" data-do="kill a">Kill</a> <a href="#f" data-mon="b">mon.b</a> <a href="#f" data-mon="d">mon.d</a></p>
   <mon-figure id="f" from="10s" view="sequence"><pre>monitors 5</pre></mon-figure>`;
 
-test("the sequence view highlights a link's monitor, and follows actions and a replay", () =>
+test("the sequence view highlights a link's monitor, and follows actions and a replay", SMOKE, () =>
   withPage({ clock: "manual", hasTouch: true }, async (page) => {
     await page.page.route("**/figure.html", (route) => route.fulfill({ contentType: "text/html", body }));
     await page.page.goto(`${page.origin}/figure.html`);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { launch } from "./browser.mjs";
 import { serve } from "./server.mjs";
+import { SMOKE } from "./variants.mjs";
 import { TIMEOUT_MS, frames, until } from "./wait.mjs";
 
 const README = new URL("../../docs/leader-dies.svg", import.meta.url).href;
@@ -86,7 +87,7 @@ const middle = (name) => {
   return { x: x + width / 2, y: y + height / 2 };
 };
 
-test("a film of the same run plays until the cluster takes over, where it is by then", async () => {
+test("a film of the same run plays until the cluster takes over, where it is by then", SMOKE, async () => {
   const { page, come } = await slowly("/docs/monscope/?scenario=leader-dies&t=30000", () => {
     // The test advances the film, so that its position does not depend on how long the wasm takes to load.
     SVGSVGElement.prototype.unpauseAnimations = () => (window.playRequested = true);

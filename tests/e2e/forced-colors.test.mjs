@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 import { stableImage } from "./wait.mjs";
 
 const withPage = harness();
@@ -116,7 +117,7 @@ test("the timeline repaints when forced colors are switched, even if the backgro
     page.assertNoComplaints();
   }));
 
-test("a figure follows the system when forced colors are switched on", () =>
+test("a figure follows the system when forced colors are switched on", SMOKE, () =>
   withPage({ colorScheme: "dark" }, async (page) => {
     const body = `<!doctype html><script type="module" src="/docs/monscope/monscope-figure.js"></script>
       <p><a href="#figure" data-mon="b">mon.b</a></p>

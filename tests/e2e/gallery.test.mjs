@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { STORIES } from "./content.mjs";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const story = (page, title) => page.region.getByRole("region", { name: "Story" }).getByText(title, { exact: true });
@@ -32,7 +33,7 @@ test("the gallery opens at once, and then gets its pictures", () =>
     page.assertNoComplaints();
   }));
 
-test("typing searches the stories and their notes, and Enter opens the first", () =>
+test("typing searches the stories and their notes, and Enter opens the first", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0");
     const gallery = await page.gallery();
@@ -106,7 +107,7 @@ for (const viewport of [
     }));
 }
 
-test("the first story leads to the list, and the last story and lesson lead to Sandbox", () =>
+test("the first story leads to the list, and the last story and lesson lead to Sandbox", SMOKE, () =>
   withPage({}, async (page) => {
     const finish = () => page.steps.press("End");
     await page.open("?autoplay=0");

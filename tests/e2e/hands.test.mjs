@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -33,7 +34,7 @@ async function at(page, ms = 19_450, query = "") {
   return { keys, mouse, menu, item, choice, undo, middle, flights };
 }
 
-test("a message is dropped by keyboard, and undo puts it back", () =>
+test("a message is dropped by keyboard, and undo puts it back", SMOKE, () =>
   withPage({}, async (page) => {
     const { keys, menu, undo, flights } = await at(page);
     const before = await flights();
@@ -115,7 +116,7 @@ test("a tool tip says more than a key", () =>
     page.assertNoComplaints();
   }));
 
-test("a link is cut one way, slowed and healed from its menu", () =>
+test("a link is cut one way, slowed and healed from its menu", SMOKE, () =>
   withPage({}, async (page) => {
     const { mouse, menu, item, choice, undo, middle } = await at(page, 11_000);
     const [[x1, y1], [x2, y2]] = [await middle(page.monitor("b")), await middle(page.monitor("c"))];
@@ -160,7 +161,7 @@ test("a link of lossy sessions loses what it is told to", () =>
     page.assertNoComplaints();
   }));
 
-test("a monitor's menu goes by keyboard: pause, commits, a link; and what can't be done says why", () =>
+test("a monitor's menu goes by keyboard: pause, commits, a link; and what can't be done says why", SMOKE, () =>
   withPage({}, async (page) => {
     const { keys, menu, item, undo } = await at(page, 11_000);
     const focused = () => page.page.evaluate(() => document.activeElement.shadowRoot.activeElement.textContent);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { EDITOR, textBox } from "./states/editor.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const STORY = [
@@ -25,7 +26,7 @@ async function expectDetails(scope, shownDetails) {
   }
 }
 
-test("a story reveals a detail with its note, highlights it, and moves nothing", () =>
+test("a story reveals a detail with its note, highlights it, and moves nothing", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(link("notes=wait"));
     await expectDetails(page.region, []);

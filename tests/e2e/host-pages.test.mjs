@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { POLICY } from "./server.mjs";
+import { SMOKE } from "./variants.mjs";
 import { until } from "./wait.mjs";
 
 const withPage = harness();
@@ -40,7 +41,7 @@ const setBody = (page, html) => page.evaluate((markup) => void (document.body.in
 /** Keeps the elements in their loading state. @param {import("./monscope-page.mjs").MonscopePage} host */
 const withholdWasm = (host) => host.page.route("**/*.wasm", () => {});
 
-test("elements and fenced blocks read their text by the rules that `monscope check` shares", () =>
+test("elements and fenced blocks read their text by the rules that `monscope check` shares", SMOKE, () =>
   withPage({}, async (host) => {
     await withholdWasm(host);
     const page = await open(host, "");
@@ -98,7 +99,7 @@ test("a block takes its options from its first lines, from its language and from
     ]);
   }));
 
-test("links choose their figure by the rules that `monscope check` shares", () =>
+test("links choose their figure by the rules that `monscope check` shares", SMOKE, () =>
   withPage({}, async (host) => {
     await withholdWasm(host);
     const page = await open(host, "");

@@ -2,6 +2,7 @@
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const LIGHT = "rgb(251, 250, 247)";
@@ -61,7 +62,7 @@ test("an element follows a color of its own that depends on the system", () =>
     await expectBackground(page, ".monscope", DARK);
   }));
 
-test("a fenced block follows the page's text, and not that of its highlighter", () =>
+test("a fenced block follows the page's text, and not that of its highlighter", SMOKE, () =>
   withPage({}, async (page) => {
     const block = '<div class="language-monscope"><pre><code>monitors 3</code></pre></div>';
     await openDarkPage(page, `<style>.language-monscope { color: #000 }</style>${block}`);

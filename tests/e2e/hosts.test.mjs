@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -15,7 +16,7 @@ async function openWith(page, html) {
   await page.ready();
 }
 
-test("a server that doesn't know the type of wasm is no hindrance", () =>
+test("a server that doesn't know the type of wasm is no hindrance", SMOKE, () =>
   withPage({}, async (page) => {
     await page.page.route("**/*.wasm", async (route) => {
       const response = await route.fetch();
@@ -115,7 +116,7 @@ test("it keeps a distance from the text around, unless the page says another one
     assert.equal(await gap(), 0);
   }));
 
-test("Node runs a cluster from the package, and can import the element", async () => {
+test("Node runs a cluster from the package, and can import the element", SMOKE, async () => {
   const program = `
     import init, { Cluster } from "monscope";
     import * as beside from "monscope/monscope.js";

@@ -7,6 +7,7 @@ import { createFolder, fileUrl, openFile, writeDraft } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { TROUBLESHOOT, diagnose, monStat, openLogs, openModel, reportOf } from "./states/troubleshoot.mjs";
 import { STORAGE_STATES, asksBeforeLeaving, watchQuestions } from "./storage.mjs";
+import { SMOKE } from "./variants.mjs";
 
 /** @typedef {import("./monscope-page.mjs").MonscopePage} MonscopePage */
 
@@ -149,7 +150,7 @@ for (const reloads of [false, true]) {
     }));
 }
 
-test("another imported cluster gets its own case, and the user's case is offered back", () =>
+test("another imported cluster gets its own case, and the user's case is offered back", SMOKE, () =>
   withPage({}, async (app) => {
     await diagnose(app, STATUS);
     await writeDraft(app, 'monitors oak pine yew\nimported "ceph mon dump"\n');

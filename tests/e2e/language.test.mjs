@@ -3,11 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { EDITOR, textBox } from "./states/editor.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const LOOSE = "Monitors: a, b, c\nAt 0,1 min cut a-b.\nAT 0.2m KILL c\nnote 12 s “Arrêté.”\n";
 
-test("the editor runs loose spellings, fixes a synonym and reports an action without effect", () =>
+test("the editor runs loose spellings, fixes a synonym and reports an action without effect", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(EDITOR);
     await textBox(page).fill(`${LOOSE}at 1m unpause c`);

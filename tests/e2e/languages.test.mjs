@@ -4,13 +4,14 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { LOGS } from "./states.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
 /** The page's own region, by what it is called in Chinese. */
 const chinese = (page) => page.page.getByRole("region", { name: "monitor 集群", exact: true });
 
-test("the address asks for Chinese, and all around the cluster is", () =>
+test("the address asks for Chinese, and all around the cluster is", SMOKE, () =>
   withPage({}, async (page) => {
     await page.page.goto(`${page.origin}/docs/monscope/?scenario=leader-dies&t=30000&autoplay=0&lang=zh`);
     const region = chinese(page);
@@ -55,7 +56,7 @@ test("what is wrong with a document is said in Chinese", () =>
     page.assertNoComplaints();
   }));
 
-test("an element speaks the language of the page around it, or its own", () =>
+test("an element speaks the language of the page around it, or its own", SMOKE, () =>
   withPage({}, async (page) => {
     for (const [around, own, name] of [
       ["zh-CN", null, "monitor 集群"],

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 
 const withPage = harness();
 const SCENARIO = "monitors 3\nlatency 0ms\nat 10s filter a - c victory by user\nat 11s restart c by user";
@@ -13,7 +13,7 @@ const remedies = {
 };
 
 for (const [name, applyRemedy] of sample(Object.entries(remedies), 2)) {
-  test(`a link to a message loop stops at the limit, and the run continues after ${name}`, () =>
+  test(`a link to a message loop stops at the limit, and the run continues after ${name}`, SMOKE, () =>
     withPage({ clock: "real" }, async (page) => {
       await page.open(`?t=20s&autoplay=0#s=${encodeURIComponent(SCENARIO)}`);
       await page.verdictLines.getByText(/events in one simulated second/).waitFor({ timeout: 180_000 });

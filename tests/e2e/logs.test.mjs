@@ -4,11 +4,12 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
 import { LOGS, openLogs, recorded } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const QUIET = "?autoplay=0&scenario=cold-start";
 
-test("more logs join the case, and the report is still there after a simulation", () =>
+test("more logs join the case, and the report is still there after a simulation", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(QUIET);
     const view = await openLogs(page, LOGS.slice(0, 1));

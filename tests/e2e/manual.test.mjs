@@ -6,6 +6,7 @@ import { describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { expectFailover } from "./failover-figure.mjs";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -50,7 +51,7 @@ async function paste(page, lines) {
   await page.page.goto(address);
 }
 
-describe("the manual", () => {
+describe("the manual", SMOKE, () => {
   for (const { place, code } of blocks("html")) {
     const isForReaders = code.startsWith("<noscript>");
     test(`HTML of ${place} shows what it says`, () =>

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { LESSON, download } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { EDITOR, textBox } from "./states/editor.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const CASES = JSON.parse(readFileSync(new URL("../documents/faulty_scenarios.json", import.meta.url), "utf8"));
@@ -12,7 +13,7 @@ const CASES = JSON.parse(readFileSync(new URL("../documents/faulty_scenarios.jso
 const refusal = (page) => page.region.getByRole("dialog", { name: "This scenario has errors" });
 const expectStatus = (page, text) => page.region.getByRole("status").filter({ hasText: text }).waitFor();
 
-test("a faulty scenario has the same error in the editor and in an export", () =>
+test("a faulty scenario has the same error in the editor and in an export", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(EDITOR);
     for (const { text, line, advice } of CASES) {

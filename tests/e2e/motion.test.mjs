@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
-test("with less motion, play goes in steps of a second each, and nothing else moves", () =>
+test("with less motion, play goes in steps of a second each, and nothing else moves", SMOKE, () =>
   withPage({ clock: "manual", reducedMotion: "reduce" }, async (page) => {
     await page.open("?scenario=leader-dies&seed=21&t=19300");
     await page.region.getByText("paused", { exact: true }).waitFor();

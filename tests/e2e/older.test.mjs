@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
 import { ELECTING, STATES, bringInto } from "./states.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 import { stableImage } from "./wait.mjs";
 
 const withPage = harness();
@@ -144,7 +144,7 @@ const LACKS = [
 ];
 
 for (const { name, says, take } of LACKS) {
-  test(`a browser without ${name} is told so, and shows the scenario`, () =>
+  test(`a browser without ${name} is told so, and shows the scenario`, SMOKE, () =>
     withPage({}, async (page) => {
       await take(page);
       await page.page.goto(`${page.origin}/docs/monscope/`);

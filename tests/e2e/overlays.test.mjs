@@ -5,6 +5,7 @@ import { harness } from "./harness.mjs";
 import { MonscopePage } from "./monscope-page.mjs";
 import { lessonOf } from "./states/lesson.mjs";
 import { openOverlays, overlayItem } from "./states/overlays.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const MODERN = `?t=10000&autoplay=0&s=${encodeURIComponent("edition modern\nmonitors 3\nat 0s boot")}`;
@@ -52,7 +53,7 @@ for (const viewport of [
     }));
 }
 
-test("overlays are turned on and off by keyboard", () =>
+test("overlays are turned on and off by keyboard", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(MODERN);
     const { keyboard } = page.page;
@@ -89,7 +90,7 @@ test("connection scores are unavailable in the classic edition", () =>
     assert.equal(await peonWith(page, "score").count(), 0);
   }));
 
-test("a shared link keeps the overlays that were turned on and off", () =>
+test("a shared link keeps the overlays that were turned on and off", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open("?scenario=clock-skew&t=16000&autoplay=0");
     await peonWith(page, "lease valid").waitFor();

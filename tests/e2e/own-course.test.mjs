@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { LESSON, ROOT, createFolder, download, fileUrl, openFile } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { openLogs, recorded } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 /** @typedef {import("./monscope-page.mjs").MonscopePage} MonscopePage */
 
@@ -64,7 +65,7 @@ async function expectEditedCourse(page) {
   await page.button("Continue").waitFor();
 }
 
-test("an export has the edited course, and so does an export from that file", () =>
+test("an export has the edited course, and so does an export from that file", SMOKE, () =>
   withPage(CALM, async (page) => {
     await serveCourse(page, "course", EDITED_COURSE);
     await page.open("?mode=learn");

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -27,7 +28,7 @@ for (const landscape of [false, true]) {
     }));
 }
 
-test("a comparison is printed with both runs under their labels", () =>
+test("a comparison is printed with both runs under their labels", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open("?scenario=classic-vs-connectivity&t=65000&autoplay=0");
     const labels = await page.region.locator(".run-heading h2").allTextContents();

@@ -10,6 +10,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
 import { LOGS } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const inRepository = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));
 const read = (name) => readFile(inRepository(name), "utf8");
@@ -42,7 +43,7 @@ const withServer = (args, use, input = "") =>
 const waitForTitle = (page, title) =>
   page.page.waitForFunction((it) => document.querySelector("mon-scope").cluster?.scenario().title === it, title);
 
-test("without arguments it serves the embedded page", () =>
+test("without arguments it serves the embedded page", SMOKE, () =>
   withServer([], async (page, url) => {
     // Browsers open connections ahead of time; those must not block later requests.
     const idle = Array.from({ length: 12 }, () => connect(Number(url.port), "127.0.0.1"));
@@ -88,7 +89,7 @@ test("it opens a lesson", () =>
     page.assertNoComplaints();
   }));
 
-test("it diagnoses status output from standard input, even when quoted in an email", async () => {
+test("it diagnoses status output from standard input, even when quoted in an email", SMOKE, async () => {
   const quoted = (await read("tests/pasted/mon_status.leader_down.json")).replace(/^/gm, "> ");
   const check = async (page) => {
     await page.region.getByText("Quorum: 4 of 5 (the leader, mon.b").first().waitFor();
@@ -110,7 +111,7 @@ test("it opens a single small log under its name", () =>
     page.assertNoComplaints();
   }));
 
-test("embed writes a folder in which a page finds all it needs", async () => {
+test("embed writes a folder in which a page finds all it needs", SMOKE, async () => {
   const folder = await mkdtemp(path.join(tmpdir(), "monscope-"));
   try {
     const { status, stderr } = run(["embed", folder]);
@@ -195,7 +196,7 @@ test("run and picture take a name, a file or standard input, and tell by their s
   }
 });
 
-test("why exits with 0 only if the input shows a quorum", async () => {
+test("why exits with 0 only if the input shows a quorum", SMOKE, async () => {
   const whole = await read("tests/pasted/mon_status.a.json");
   assert.equal(run(["why"], whole).status, 0);
   const truncated = whole.slice(0, whole.indexOf('"rank": 3'));
@@ -208,7 +209,7 @@ test("why exits with 0 only if the input shows a quorum", async () => {
   assert.match(results[2].stdout, /^warning: a client .*\nThe input does not show whether there is a quorum/);
 });
 
-test("control characters in the input do not reach the terminal", async () => {
+test("control characters in the input do not reach the terminal", SMOKE, async () => {
   const payload = "\u001b]0;HELLO\u0007\u009b2J\u007f";
   const status = JSON.parse(await read("tests/pasted/advice/firewalled.json"));
   const answers = JSON.stringify(status) + JSON.stringify({ ...status, name: "b", state: `${payload}\nforged` });

@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { diagnose, openLogs, pasted } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -21,7 +22,7 @@ async function openRecording(page) {
   };
 }
 
-test("the transport and the timeline step through a recording, and leave the simulation alone", () =>
+test("the transport and the timeline step through a recording, and leave the simulation alone", SMOKE, () =>
   withPage({}, async (page) => {
     const { timeline, clock, position, end } = await openRecording(page);
     const simulated = await page.now();

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -26,7 +27,7 @@ function paragraphs(file, heading) {
 }
 
 for (const [lang, texts] of Object.entries(LANGUAGES)) {
-  test(`a step opens its section of the manual, and the section's example, without the worker (${lang})`, () =>
+  test(`a step opens its section of the manual, and the section's example, without the worker (${lang})`, SMOKE, () =>
     withPage({}, async (page) => {
       const requests = page.watchRequests();
       await page.open(`?scenario=leader-dies&seed=21&t=24000&autoplay=0&panel=code&mon=c&lang=${lang}`);

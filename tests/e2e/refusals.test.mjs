@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { diagnose, monStat } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -43,7 +44,7 @@ const COPY_ACTIONS = {
 };
 
 for (const [name, copy] of Object.entries(COPY_ACTIONS)) {
-  test(`a refused copy of ${name} is reported`, () =>
+  test(`a refused copy of ${name} is reported`, SMOKE, () =>
     withPage({}, async (page) => {
       await page.page.addInitScript(() => {
         navigator.clipboard.writeText = () => Promise.reject(new DOMException("Denied", "NotAllowedError"));

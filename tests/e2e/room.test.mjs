@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { crowded } from "./legibility.mjs";
 import { openLogs } from "./states.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -81,7 +81,7 @@ for (const [width, height] of sample(SIZES, 4)) {
     }));
 }
 
-test("every control has its room while it says more", () =>
+test("every control has its room while it says more", SMOKE, () =>
   withPage({ clock: "manual" }, async (page) => {
     const check = async (when) => assert.deepEqual(await page.region.evaluate(crowded), [], when);
     for (const [width, height] of sample([[820, 1180], [1180, 820], [1280, 860], [360, 740]], 3)) {

@@ -5,7 +5,7 @@ import os from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
-import { SLOW_VARIANT } from "./variants.mjs";
+import { SLOW_VARIANT, SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -81,7 +81,7 @@ test("playback continues after a long seek is interrupted by a restart or an act
     page.assertNoComplaints();
   }));
 
-test("what somebody made is there again after a reload", () =>
+test("what somebody made is there again after a reload", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open("?scenario=peon-dies&t=9000&autoplay=0");
     await page.page.reload();
@@ -195,7 +195,7 @@ test("the trace of a long run is written while the page goes on, or given up", S
     page.assertNoComplaints();
   }));
 
-test("Ctrl+Z brings back the run that a dropped file has replaced", () =>
+test("Ctrl+Z brings back the run that a dropped file has replaced", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open("?scenario=peon-dies&t=9000&autoplay=0");
     await kill(page, "c");

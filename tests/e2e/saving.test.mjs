@@ -8,6 +8,7 @@ import { EDITOR, textBox } from "./states/editor.mjs";
 import { LESSON, lessonOf } from "./states/lesson.mjs";
 import { LOGS, openLogs } from "./states/troubleshoot.mjs";
 import { STORAGE_STATES, asksBeforeLeaving, fillStorage, freeStorage, watchQuestions } from "./storage.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const SANDBOX = "?autoplay=0#mode=sandbox";
@@ -53,7 +54,7 @@ async function switchLanguage(app) {
 
 // Runs
 
-test("the last run is the one that was changed last, whatever older tabs do afterwards", () =>
+test("the last run is the one that was changed last, whatever older tabs do afterwards", SMOKE, () =>
   withPage({}, async (first) => {
     await kill(await first.open(SANDBOX), "b");
     assert.equal(await lastRun(first), "b", "the tab is still open");
@@ -255,7 +256,7 @@ for (const [name, open] of Object.entries({
 const answer = (app, name) => lessonOf(app).button(name).click();
 const lessonLink = (list, number) => list.getByRole("link", { name: new RegExp(`Lesson ${number}\\b`) });
 
-test("progress that does not fit is reported, and later joins that of another tab", () =>
+test("progress that does not fit is reported, and later joins that of another tab", SMOKE, () =>
   withPage({}, async (first) => {
     await first.open(`${LESSON}&t=12000`);
     await fillStorage(first, "localStorage");

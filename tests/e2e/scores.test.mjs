@@ -10,6 +10,7 @@ import { MonscopePage } from "./monscope-page.mjs";
 import { EDITOR, textBox } from "./states/editor.mjs";
 import { LESSON, lessonOf } from "./states/lesson.mjs";
 import { STORAGE_STATES, asksBeforeLeaving } from "./storage.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const CALM = { reducedMotion: /** @type {const} */ ("reduce") };
@@ -19,7 +20,7 @@ const expectText = (app, text) => app.region.getByText(text).first().waitFor();
 const quiz = (answers) => `title Quiz\nmonitors 3\nask 0s "Who leads?" ${answers}\nnote 1s "The end."`;
 const openQuiz = (app, answers) => app.open(`?speed=100&s=${encodeURIComponent(quiz(answers))}`);
 
-test("a revealed answer counts as a wrong first guess", () =>
+test("a revealed answer counts as a wrong first guess", SMOKE, () =>
   withPage({}, async (app) => {
     await press(await openQuiz(app, "a* b"), "Just show me");
     await expectText(app, "0 of 1 correct on the first try");

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
@@ -28,7 +29,7 @@ const expectFacts = (page, words) =>
     .getByRole("button", { name: `Settings of this run: ${words}`, exact: true, includeHidden: true })
     .waitFor({ state: "attached" });
 
-test("seven monitors by connectivity, a longer lease, a slow and lossy network, in one go", () =>
+test("seven monitors by connectivity, a longer lease, a slow and lossy network, in one go", SMOKE, () =>
   withPage({ clock: "manual" }, async (page) => {
     await withSettings(page);
     await field(page, "Monitors").fill("7");
@@ -63,7 +64,7 @@ test("a run with another number of monitors opens after its first election", () 
     assert.match(await page.monitor("g").getAttribute("aria-label"), /peon/);
   }));
 
-test("bad input is explained beside its field, and nothing is lost", () =>
+test("bad input is explained beside its field, and nothing is lost", SMOKE, () =>
   withPage({}, async (page) => {
     await withSettings(page);
     const headline = await page.verdict.textContent();

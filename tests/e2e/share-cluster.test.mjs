@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { inflateSync } from "node:zlib";
 import { harness } from "./harness.mjs";
 import { diagnose, openLogs, recorded, reportOf } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 /** @typedef {import("./monscope-page.mjs").MonscopePage} MonscopePage */
 
@@ -120,7 +121,7 @@ for (const [route, readShared] of Object.entries(READ_SHARED)) {
     }));
 }
 
-test("the image of a report on logs alone can be anonymized", () =>
+test("the image of a report on logs alone can be anonymized", SMOKE, () =>
   withPage({}, async (page) => {
     await diagnose(page, await readFile(LOG, "utf8"));
     await page.share("Export");
@@ -132,7 +133,7 @@ test("the image of a report on logs alone can be anonymized", () =>
     page.assertNoComplaints();
   }));
 
-test("a link, an embed and a web page have no fsid, but still show which monitor has another one", () =>
+test("a link, an embed and a web page have no fsid, but still show which monitor has another one", SMOKE, () =>
   withPage({}, async (page) => {
     const finding = /mon\.c has a different fsid/;
     const report = await openLogs(page, await recorded("other-fsid", /^mon_status/));

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { MonscopePage } from "./monscope-page.mjs";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -30,7 +31,7 @@ async function elsewhere(page, link, options = {}) {
   return other.ready();
 }
 
-test("a shared link shows the same picture, with all that was done", () =>
+test("a shared link shows the same picture, with all that was done", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&t=19470&autoplay=0");
     await page.monitor("d").focus();
@@ -165,7 +166,7 @@ test("an answer in the preview of a snippet is not reported to the page around i
     page.assertNoComplaints();
   }));
 
-test("on a public site, a snippet has a preview, and works in another page", () =>
+test("on a public site, a snippet has a preview, and works in another page", SMOKE, () =>
   withPage({}, async (page) => {
     const server = page.origin;
     page.origin = "http://docs.test";

@@ -5,6 +5,7 @@ import { download, openFile, writeDraft } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { textBox } from "./states/editor.mjs";
 import { scenarioOf } from "./states/experiments.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const CALM = /** @type {const} */ ({ reducedMotion: "reduce" });
@@ -134,7 +135,7 @@ test("an experiment is saved without the story's notes and title, and an earlier
     assert.equal(await page.region.locator("p.note").innerText(), "");
   }));
 
-test("a host's token stays in the address bar, and out of everything else", () =>
+test("a host's token stays in the address bar, and out of everything else", SMOKE, () =>
   withPage(CALM, async (page) => {
     const query = "?download=1&sped=2&theme=dark&sig=s3cret%zz";
     await host(page, "lesson.html", (await lessonFile()).text, { isAllowed: (url) => url.endsWith(query) });
@@ -254,7 +255,7 @@ test("the file shows its title until its last script has run, in a viewer that r
     assert.equal(await page.page.getByText("save it on your computer").count(), 0);
   }));
 
-test("a dropped web page gives its lesson, and runs none of its scripts", () =>
+test("a dropped web page gives its lesson, and runs none of its scripts", SMOKE, () =>
   withPage(CALM, async (page) => {
     const { text } = await lessonFile();
     await page.open("?autoplay=0");

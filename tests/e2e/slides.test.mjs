@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LEADERS, playDeck } from "./deck.mjs";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const SCENARIO = "monitors 3\nat 11s kill a";
@@ -28,7 +29,7 @@ const times = ({ page }) =>
   page.locator("mon-figure, mon-scope").evaluateAll((all) => all.map(({ cluster }) => cluster?.snapshot().at_ms));
 const pastSlides = ({ page }) => page.locator(".slides > .past").count();
 
-test("a remote plays the talk forward and back, and every claim holds", () =>
+test("a remote plays the talk forward and back, and every claim holds", SMOKE, () =>
   withPage({ reducedMotion: "reduce", viewport: { width: 1366, height: 657 } }, async (host) => {
     const { page, origin } = host;
     await page.addInitScript(() => {

@@ -9,6 +9,7 @@ import { textBox } from "./states/editor.mjs";
 import { lessonOf } from "./states/lesson.mjs";
 import { practiceOf } from "./states/practice.mjs";
 import { reportOf } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const STORED = path.join(ROOT, "tests/stored");
@@ -28,7 +29,7 @@ const readJson = (name) => JSON.parse(readText(name));
 /** Declares a test of one fixture. `use` gets a new page, and the fixture's JSON or text. */
 function testFixture(name, description, use, options = {}) {
   const fixture = name.endsWith(".json") ? readJson(name) : readText(name);
-  test(`${name}: ${description}`, () =>
+  test(`${name}: ${description}`, SMOKE, () =>
     withPage(options, async (page) => {
       await use(page, fixture);
       page.assertNoComplaints();
@@ -509,7 +510,7 @@ testFixture("case-1/bd42ae52-masked.json", "has the same quorum and findings", a
   await findings.getByText("mon.a logged errors").waitFor();
 });
 
-test("every fixture that the native test does not open has a test here", () => {
+test("every fixture that the native test does not open has a test here", SMOKE, () => {
   const folders = readdirSync(STORED, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   const isNative = (name) => CLI_FOLDERS.includes(name) || existsSync(path.join(STORED, name, "expected.json"));
   const browserOnly = folders.filter(({ name }) => !isNative(name));

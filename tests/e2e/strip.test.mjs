@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -22,7 +23,7 @@ async function at(page, ms, query = "", scale = "Compressed") {
   return { strip, clock, painted, box: await strip.boundingBox(), keys: page.page.keyboard, mouse: page.page.mouse };
 }
 
-test("the strip goes by keyboard, says where it is, and comes back to the same picture", () =>
+test("the strip goes by keyboard, says where it is, and comes back to the same picture", SMOKE, () =>
   withPage({}, async (page) => {
     const { strip, clock, painted, keys } = await at(page, 25_000);
     await strip.focus();
@@ -44,7 +45,7 @@ test("the strip goes by keyboard, says where it is, and comes back to the same p
     page.assertNoComplaints();
   }));
 
-test("a failover plays by phase, and the bar and the buttons move through it", () =>
+test("a failover plays by phase, and the bar and the buttons move through it", SMOKE, () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?mode=sandbox&t=11600&autoplay=0");
     const bar = page.region.getByRole("group", { name: "Phases" });
@@ -278,7 +279,7 @@ test("acting in the past discards the future, and Undo goes back to before the a
     page.assertNoComplaints();
   }));
 
-test("a break point stops the run where it becomes so; a bad one is explained", () =>
+test("a break point stops the run where it becomes so; a bad one is explained", SMOKE, () =>
   withPage({}, async (page) => {
     const { clock } = await at(page, 11_000);
     await page.hurry();

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { pasted } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 import { stableImage } from "./wait.mjs";
 
 const withPage = harness();
@@ -44,7 +45,7 @@ async function missingColors({ png, colors }) {
   return colors.filter(({ rgb }) => !pixels.has(pixelOf(rgb))).map(({ name }) => name);
 }
 
-test("each color and font property changes the picture", () =>
+test("each color and font property changes the picture", SMOKE, () =>
   withPage({ viewport: { width: 1280, height: 1920 }, deviceScaleFactor: 2 }, async (page) => {
     const colors = COLOR_NAMES.map((name, index) => ({ name, rgb: [37, 91, 53].map((it) => (it * index + 20) % 256) }));
     const properties = colors.map(({ name, rgb }) => `--monscope-${name}: rgb(${rgb});`);

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { fingers } from "./fingers.mjs";
 import { harness } from "./harness.mjs";
 import { ELECTING, STATES, bringInto } from "./states.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true, reducedMotion: "reduce" };
 
@@ -58,7 +58,7 @@ test("a thumb reaches whatever is open, and nothing scrolls sideways", (t) =>
   }),
 );
 
-test("a thumb kills the leader, takes that back, and travels on the strip", () =>
+test("a thumb kills the leader, takes that back, and travels on the strip", SMOKE, () =>
   withPage(PHONE, async (page) => {
     await page.open("?scenario=leader-dies&seed=21&t=9000&autoplay=0");
     await page.monitor("a").tap();

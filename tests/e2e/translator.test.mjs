@@ -6,7 +6,7 @@ import { LESSON, ROOT, download, openFile, writeDraft } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { STATES, bringInto } from "./states.mjs";
 import { RULES, auditTranslation, startTranslator } from "./translator.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 
 const withPage = harness();
 const CALM = /** @type {const} */ ({ reducedMotion: "reduce" });
@@ -46,7 +46,7 @@ testEachRule("the README's figure plays its links, and its caption is translated
     page.assertNoComplaints();
   }));
 
-test("a scenario inside an element is not translated", () =>
+test("a scenario inside an element is not translated", SMOKE, () =>
   withPage({}, async (page) => {
     await page.openFixture("host.html");
     await page.page.evaluate(() => {

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { SMOKE } from "./variants.mjs";
 
 const resolve = (name) => fileURLToPath(new URL(name, import.meta.url));
 const OPTIONS = "--noEmit --strict --skipDefaultLibCheck --target es2022 --module esnext --moduleResolution bundler";
@@ -28,7 +29,7 @@ function compile(source, { hasReact }) {
   }
 }
 
-test("a React project needs no declaration of its own, and its callbacks and components keep their types", () =>
+test("a React project needs no declaration of its own, and its callbacks and components keep their types", SMOKE, () =>
   compile(
     `import type { ComponentProps, JSX } from "react";
     export const plain = <div><mon-figure from="10s" steps /></div>;
@@ -48,7 +49,7 @@ for (const props of [
   "DetailedHTMLProps<HTMLAttributes<MonFigureElement>, MonFigureElement>",
   "{ style?: string; ref?: unknown }",
 ]) {
-  test(`a React project can declare the element itself, with ${props}`, () =>
+  test(`a React project can declare the element itself, with ${props}`, SMOKE, () =>
     compile(
       `import type { MonFigureElement } from "monscope/figure";
       import type { DetailedHTMLProps, HTMLAttributes } from "react";
@@ -62,7 +63,7 @@ for (const props of [
     ));
 }
 
-test("a project without React keeps its global JSX namespace", () =>
+test("a project without React keeps its global JSX namespace", SMOKE, () =>
   compile(
     `declare global { namespace JSX { interface IntrinsicElements { [tag: string]: unknown } } }
     export const box = <div />;`,

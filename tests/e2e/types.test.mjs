@@ -6,6 +6,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -35,13 +36,13 @@ function expectTypes(values) {
   }
 }
 
-test("a sample that uses all of it passes `tsc`", () => compile(here("fixtures/types.ts")));
+test("a sample that uses all of it passes `tsc`", SMOKE, () => compile(here("fixtures/types.ts")));
 
 // The core's tests see to it that no field and no word is missing among these documents.
-test("the types take whatever the reader takes", () =>
+test("the types take whatever the reader takes", SMOKE, () =>
   expectTypes([["Scenario[]", readFileSync(here("../types/samples.json"), "utf8")]]));
 
-test("the types have whatever is given out", () =>
+test("the types have whatever is given out", SMOKE, () =>
   withPage({}, async (page) => {
     await page.openFixture("blank.html");
     const given = await page.page.evaluate(async () => {

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { MonscopePage } from "./monscope-page.mjs";
 import { textBox } from "./states/editor.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const SANDBOX = "?autoplay=0#mode=sandbox";
@@ -76,7 +77,7 @@ const DETOURS = {
   },
 };
 
-test("after any detour, one Undo restores the actions that an earlier one discarded", () =>
+test("after any detour, one Undo restores the actions that an earlier one discarded", SMOKE, () =>
   withPage({}, async (app) => {
     await app.open(SANDBOX);
     await act(app, 10_000, "Kill", "a");
@@ -93,7 +94,7 @@ test("after any detour, one Undo restores the actions that an earlier one discar
     app.assertNoComplaints();
   }));
 
-test("Undo leads back through a story, settings, typing and actions, with a reload before each step", () =>
+test("Undo leads back through a story, settings, typing and actions, with a reload before each step", SMOKE, () =>
   withPage({}, async (app) => {
     await app.open(SANDBOX);
     await act(app, 10_000, "Kill", "a");
@@ -146,7 +147,7 @@ test("the Scenario tab leaves a new sandbox alone, and Undo saves a deleted draf
     assert.ok(await tab.button("Undo").isDisabled());
   }));
 
-test("Sandbox finds the user's run after the logo and a reload", () =>
+test("Sandbox finds the user's run after the logo and a reload", SMOKE, () =>
   withPage({}, async (app) => {
     await app.open(SANDBOX);
     await act(app, 10_000, "Kill", "b");

@@ -8,7 +8,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { launchWithDiskCache } from "./browser.mjs";
 import { POLICY, TYPES } from "./server.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 import { TIMEOUT_MS } from "./wait.mjs";
 
 const DIST = new URL("../../dist/", import.meta.url);
@@ -113,7 +113,7 @@ for (const [url, stale, message = RELOAD] of sample(CASES, 3, 2)) {
   });
 }
 
-test("one element also refreshes the cached files of the other", async (context) => {
+test("one element also refreshes the cached files of the other", SMOKE, async (context) => {
   const { page, expectEvents, upgrade } = await startSite(context, /\.wasm/);
   for (const url of ["/scope.html", "/figure.html"]) {
     await page.goto(url);

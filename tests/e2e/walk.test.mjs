@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { STORAGE_STATES } from "./storage.mjs";
 import { RULES } from "./translator.mjs";
-import { sample } from "./variants.mjs";
+import { SMOKE, sample } from "./variants.mjs";
 import { MOVES, act, actAndUndo, rewindAndUndo } from "./walk/actions.mjs";
 import { LOOKS, translate } from "./walk/looks.mjs";
 import { shareLink } from "./walk/share.mjs";
@@ -47,7 +47,7 @@ for (const seed of sample(SEEDS, SAMPLE_STEP)) {
   const storage = STORAGES[seed % STORAGES.length];
   // Each rule meets each of the rounds.
   const rule = RULES[Math.floor(seed / ROUNDS) % RULES.length];
-  test(`walk ${seed} ${start.name}, on a ${screen.name}, with ${storage} storage`, () =>
+  test(`walk ${seed} ${start.name}, on a ${screen.name}, with ${storage} storage`, SMOKE, () =>
     withPage({ clock: "manual", ...screen.options }, async (page) => {
       await STORAGE_STATES[storage](page);
       const walk = new Walk(page, seed, screen.name === "phone", storage === "working");

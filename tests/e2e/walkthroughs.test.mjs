@@ -8,6 +8,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { ROOT, fileUrl } from "./disk.mjs";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const CHAPTERS = ["docs/embedding.md", "docs/integrations.md"];
 const MANUAL = CHAPTERS.map((name) => readFileSync(path.join(ROOT, name), "utf8")).join("\n");
@@ -38,7 +39,7 @@ async function createSite(context, { page }, name, html) {
 const expectLeader = (host, name) =>
   host.expectVisible(host.page.getByRole("img", { name: new RegExp(`^mon\\.${name}, .*leader`) }));
 
-test("a figure under a sub-path passes the check and plays", (context) =>
+test("a figure under a sub-path passes the check and plays", SMOKE, (context) =>
   withPage({}, async (host) => {
     const name = "project/guide/failover.html";
     const { monscope } = await createSite(context, host, name, blockWith("<title>Failover"));

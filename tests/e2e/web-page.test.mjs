@@ -6,6 +6,7 @@ import { LESSON, download, openFile, writeDraft } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { CRASH, fill, openExperiment, scenarioOf, summary, urlOf } from "./states/experiments.mjs";
 import { diagnose, monStat, openModel, reportOf } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const FIRST_NOTE = "Its host is overloaded.";
@@ -32,7 +33,7 @@ async function lessonFile() {
   return lesson;
 }
 
-test("a student completes a lesson from the editor without a request, and a reload keeps their place", () =>
+test("a student completes a lesson from the editor without a request, and a reload keeps their place", SMOKE, () =>
   withPage(CALM, async (page) => {
     const file = await lessonFile();
     assert.deepEqual([file.name, scenarioIn(file)], ["the-leader-hangs.html", LESSON]);
@@ -162,7 +163,7 @@ test("every export works without a worker or a local path, and a sweep can be ca
     page.assertNoComplaints();
   }));
 
-test("from disk, a real cluster is never stored, and is exported with the chosen anonymizing", () =>
+test("from disk, a real cluster is never stored, and is exported with the chosen anonymizing", SMOKE, () =>
   withPage({}, async (page) => {
     const evidence = monStat("0,1,2 a,b,c").replace("e=", "secret=");
     await openFile(page, `${(await lessonFile()).url}#mode=troubleshoot`);

@@ -154,7 +154,7 @@ fn ci_checks_the_node_version_first_and_then_runs_all_cases() {
         assert_eq!((machine.calls("make").len(), machine.calls("rustup").len()), (1, 0));
     }
     let output = machine.run("NODE_VERSION=26.0.0 .ci/run");
-    assert!(output.contains("testing 100 percent") && output.contains("make test-page-long\n"), "{output}");
+    assert!(output.contains("testing 100 percent") && output.contains("make test-page-smoke\n"), "{output}");
     assert!(machine.calls("make")[1].contains(" lint-sources") && !output.contains("To resume"), "{output}");
 }
 
@@ -169,6 +169,6 @@ fn ci_stops_at_a_failed_step_and_resumes_there() {
         calls.len() == 2 && calls[0].ends_with(" test-page") && calls[0].contains("--assume-old=dist"),
         "{calls:?}"
     );
-    machine.assert_fails(".ci/run pgae", &["no step 'pgae'", "page-long"]);
+    machine.assert_fails(".ci/run pgae", &["no step 'pgae'", "page-smoke"]);
     assert!(machine.calls("make").is_empty());
 }
