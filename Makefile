@@ -33,8 +33,8 @@ optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monsc
 	monscope-mon-test-support)
 
 # The end-to-end tests that catch the most bugs. `make test-page-long` runs the rest.
-quick_page := $(patsubst %,./%.test.mjs,address cluster code compare drafts editor episodes figure figure-steps \
-	first-screen keyboard layout lesson navigation page practice rules story troubleshoot why)
+quick_page := $(patsubst %,./%.test.mjs,drafts editor episodes figure figure-steps first-screen keyboard lesson page \
+	practice story troubleshoot why)
 optimized_page := ./installed.test.mjs ./weight.test.mjs
 long_page = $(filter-out $(quick_page) $(optimized_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
 sphinx_tests = $(env) PYTHONPATH=target/embed/python "$$SPHINX_PYTHON" -m unittest discover -s tests/sphinx

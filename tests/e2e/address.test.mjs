@@ -6,6 +6,7 @@ import { LESSON } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { scenarioOf } from "./states/experiments.mjs";
 import { practiceOf } from "./states/practice.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const FAILOVER = `s=${encodeURIComponent("title Our run\nmonitors oak pine yew\nat 10s kill oak")}`;
@@ -38,7 +39,7 @@ test("a monitor may be named, and one that isn't there is said", () =>
     page.assertNoComplaints();
   }));
 
-test("a whole scenario stands before or behind the hash sign, as text or JSON, plain or compressed", () =>
+test("a whole scenario stands before or behind the hash sign, as text or JSON, plain or compressed", SMOKE, () =>
   withPage({}, async (page) => {
     const text = "title Rack #4 # the old one\nmonitors 3";
     const json = JSON.stringify({ monscope: 1, title: "Rack #4", monitors: 3 });
@@ -74,7 +75,7 @@ test("a link opens although it was copied with the punctuation after it", () =>
     page.assertNoComplaints();
   }));
 
-test("the fragment overrides the query's `src`", () =>
+test("the fragment overrides the query's `src`", SMOKE, () =>
   withPage({}, async (page) => {
     await page.page.route("**/b.txt", (route) => route.fulfill({ body: "title File b\nmonitors 3" }));
     for (const [fragment, title] of [["src=b.txt", "File b"], ["scenario=leader-dies", "The leader dies"]]) {

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { openExperiment } from "./states/experiments.mjs";
 import { reportOf, simulateCluster } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const pasted = (name) => readFile(new URL(`../pasted/${name}`, import.meta.url), "utf8");
@@ -51,7 +52,7 @@ test("a cluster opens as it was printed, and says what it would lose with each m
     page.assertNoComplaints();
   }));
 
-test("quorum exit leaves a monitor outside, quorum enter brings it back", () =>
+test("quorum exit leaves a monitor outside, quorum enter brings it back", SMOKE, () =>
   withPage({ clock: "manual" }, async (page) => {
     await withRealCluster(page);
     await page.button("Quorum exit").click();
@@ -64,7 +65,7 @@ test("quorum exit leaves a monitor outside, quorum enter brings it back", () =>
     page.assertNoComplaints();
   }));
 
-test("in a partition the majority leads and the minority does not", () =>
+test("in a partition the majority leads and the minority does not", SMOKE, () =>
   withPage({ clock: "manual" }, async (page) => {
     await withRealCluster(page);
     await page.button("Partition").click();

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
@@ -12,7 +13,7 @@ const code = (page) => page.region.getByRole("tabpanel", { name: "Code" });
 const headline = (page) => code(page).locator(".decision-head");
 const expectDecision = (page, hasText) => headline(page).filter({ hasText }).waitFor();
 
-test("the keyboard steps through a monitor's decisions, and expands calls, checks and callers", () =>
+test("the keyboard steps through a monitor's decisions, and expands calls, checks and callers", SMOKE, () =>
   withPage(LAPTOP, async (page) => {
     await page.open(link(15000));
     const { keyboard } = page.page;
@@ -58,7 +59,7 @@ test("stepping past either end says so, and leaves the clock alone", () =>
     page.assertNoComplaints();
   }));
 
-test("a step of Why, a sequence row, a message and a monitor each select their decision", () =>
+test("a step of Why, a sequence row, a message and a monitor each select their decision", SMOKE, () =>
   withPage(LAPTOP, async (page) => {
     await page.open(link(30000));
     await (await page.panel("Why")).getByRole("button", { name: /declared victory/ }).click();

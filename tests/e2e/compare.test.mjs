@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { openExperiment } from "./states/experiments.mjs";
 import { lessonOf } from "./states/lesson.mjs";
-import { SLOW_VARIANT } from "./variants.mjs";
+import { SLOW_VARIANT, SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const at = (ms, text) => `?t=${ms}&autoplay=0&s=${encodeURIComponent(text)}`;
@@ -21,7 +21,7 @@ const field = (page, name) => sheet(page).getByLabel(name, { exact: true });
 /** Waits until the table's row for a run begins with these cells. */
 const expectRow = (page, ...cells) => page.expectVisible(table(page).getByRole("row", { name: cells.join(" ") }));
 
-test("a comparison shows both runs, their difference, and where it begins", () =>
+test("a comparison shows both runs, their difference, and where it begins", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(at(40_000, LEASES));
     await page.expectVerdict(/blocked \d\.\d s longer with “mon_lease 5s” than with “mon_lease 2s”/);
@@ -93,7 +93,7 @@ test("one clock drives both runs, whichever timeline moves it", () =>
     page.assertNoComplaints();
   }));
 
-test("a fault in either run goes to both, and so does its undo", () =>
+test("a fault in either run goes to both, and so does its undo", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open(at(10_000, "monitors 3\ncompare monitors 5"));
     const kill = async (run, name) => {
@@ -250,7 +250,7 @@ for (const width of [800, 360]) {
     }));
 }
 
-test("a real run is shown beside its simulation, on the same clock", () =>
+test("a real run is shown beside its simulation, on the same clock", SMOKE, () =>
   withPage({}, async (page) => {
     const real = "Real Ceph 20.2.4";
     await page.open("?scenario=simulated-and-real&t=24500&autoplay=0");

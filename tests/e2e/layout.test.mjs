@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { LESSON } from "./states.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const LAPTOP = { width: 1366, height: 768 };
@@ -55,7 +56,7 @@ for (const [name, search] of [["a story", STORY], ["a lesson", LESSON]]) {
     }));
 }
 
-test("an expanded panel gets 300 px, and moves neither the cluster nor Continue", () =>
+test("an expanded panel gets 300 px, and moves neither the cluster nor Continue", SMOKE, () =>
   withPage({ viewport: LAPTOP }, async (page) => {
     await page.open(STORY);
     const positions = async () => [await discs(page), await page.button("Continue").boundingBox()];
@@ -205,7 +206,7 @@ test("presenter mode on a phone gives the note the whole width", () =>
     await assertInView(page, page.button("Continue"));
   }));
 
-test("on a laptop, Sandbox's ring is half the window's height, before and after the first action", () =>
+test("on a laptop, Sandbox's ring is half the window's height, before and after the first action", SMOKE, () =>
   withPage({ viewport: { width: 1366, height: 657 } }, async (page) => {
     await page.open("?mode=sandbox&autoplay=0");
     await page.region.getByRole("heading", { name: "Try a fault" }).waitFor();

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { LESSON, lessonOf } from "./states/lesson.mjs";
 import { monStat, openLogs, pasted } from "./states/troubleshoot.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -19,7 +20,7 @@ async function reload(page) {
   await page.ready();
 }
 
-test("each mode has a URL and a title, and Back and Forward go through them", () =>
+test("each mode has a URL and a title, and Back and Forward go through them", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0");
     await hasTitle(page, "The leader dies");
@@ -154,7 +155,7 @@ test("a task goes on after a reload and a change of language", () =>
     page.assertNoComplaints();
   }));
 
-test("the sandbox keeps the user's run through other modes, Back and reload", () =>
+test("the sandbox keeps the user's run through other modes, Back and reload", SMOKE, () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0#mode=sandbox");
     await page.monitor("c").press("k");
@@ -174,7 +175,7 @@ test("the sandbox keeps the user's run through other modes, Back and reload", ()
     page.assertNoComplaints();
   }));
 
-test("pasted evidence reaches neither the URL nor local storage, until the user shares it", () =>
+test("pasted evidence reaches neither the URL nor local storage, until the user shares it", SMOKE, () =>
   withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await page.open("?autoplay=0");
     await page.page.evaluate((text) => navigator.clipboard.writeText(text), monStat("0,1 a,b"));

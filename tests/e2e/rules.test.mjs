@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { openExperiment } from "./states/experiments.mjs";
+import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
 const LAPTOP = { clock: "manual", viewport: { width: 1366, height: 657 } };
@@ -15,7 +16,7 @@ const checkbox = (page, name) => settings(page).getByRole("checkbox", { name, ex
 const notice = (page, rule) => page.page.getByText(`Not Ceph: the rule “${rule}” is off.`, { exact: true });
 const rulesOff = (page) => page.page.evaluate(() => document.querySelector("mon-scope").cluster.scenario().rules_off);
 
-test("without the majority rule, a cut-off monitor leads too, and a link shows the conflicting commit", () =>
+test("without the majority rule, a cut-off monitor leads too, and a link shows the conflicting commit", SMOKE, () =>
   withPage(LAPTOP, async (page) => {
     await page.open("?mode=sandbox&autoplay=0");
     await page.pressInBar(/^Settings of this run/);
@@ -123,7 +124,7 @@ test("a phone, a question and a figure all show the notice", () =>
     await page.expectVisible(notice(page, "admit_outsider"));
   }));
 
-test("Find denies a split brain only while the majority rule is on", () =>
+test("Find denies a split brain only while the majority rule is on", SMOKE, () =>
   withPage({}, async (page) => {
     for (const [state, count] of [["on", 1], ["off", 0]]) {
       await page.page.goto("about:blank");

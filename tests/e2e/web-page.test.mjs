@@ -33,7 +33,7 @@ async function lessonFile() {
   return lesson;
 }
 
-test("a student completes a lesson from the editor without a request, and a reload keeps their place", SMOKE, () =>
+test("a student completes a lesson from the editor without a request, and a reload keeps their place", () =>
   withPage(CALM, async (page) => {
     const file = await lessonFile();
     assert.deepEqual([file.name, scenarioIn(file)], ["the-leader-hangs.html", LESSON]);
@@ -125,7 +125,7 @@ test("a report is exported as its cluster, and the Learn list without the run be
     await page.region.getByRole("link", { name: "Cold start" }).waitFor();
   }));
 
-test("a run opens where it was, and each file keeps its own changes", () =>
+test("a run opens where it was, and each file keeps its own changes", SMOKE, () =>
   withPage({}, async (page) => {
     const files = [];
     for (const title of ["One", "Two"]) {
