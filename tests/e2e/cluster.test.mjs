@@ -171,7 +171,7 @@ test("in every frame of a failover, the headline and the sentence agree with the
     const compared = new Set();
     const checkFrame = async () => {
       const [text, cluster] = [await sentence.innerText(), await page.region.locator(".ring").textContent()];
-      const [caption] = /mon\.b has (proposed|a majority|declared victory)/.exec(text) ?? [];
+      const [caption] = /has proposed|mon\.b has (a majority|declared victory)/.exec(text) ?? [];
       if (caption === "mon.b has a majority") assert.match(cluster, /4 of 5 votes/);
       if (caption) compared.add(caption);
       const hasWon = cluster.includes("leader");

@@ -178,12 +178,10 @@ fn is_fast_forward(run: &RunHandle) -> bool {
     }
 
     run.phases(|phases, player| {
-        let phase = phases.all()[phases.current_index(player)];
         if phases.is_idle(player) {
             return run.clock().skips_idle_time;
         }
-        let Some(end) = phase.end else { return false };
-        phases.screen_time_us(player).is_some_and(|screen_us| end.since(phase.start).as_micros() > screen_us)
+        phases.paced_period(player).is_some_and(|period| period.duration().as_micros() > period.screen_us)
     })
 }
 

@@ -16,7 +16,7 @@ use crate::wording::reword_message;
 /// How long after a listed step another monitor's similar step reads as the same one.
 const MAX_STEP_SPREAD: Span = Span::from_secs(1);
 
-/// Says in about ten words what the cluster view shows. It describes one step of each phase.
+/// Says in about ten words what the cluster view shows. It describes one step of each phase, and each new round.
 pub fn caption(phases: &Phases, player: &Player, lang: Lang) -> Line {
     caption_without(phases, player.hidden(), player, lang)
 }
@@ -30,7 +30,7 @@ pub(crate) fn caption_without(phases: &Phases, hidden: ConceptSet, player: &Play
 pub fn playback_caption(phases: &Phases, player: &Player, lang: Lang) -> Line {
     let has_begun = |step: &&Step| step.playback_start.is_some_and(|start| start <= player.now());
     let step = phases.episodes.current(player).and_then(|episode| episode.all_steps.iter().rfind(has_begun));
-    caption_of(phases, step, Names::brief_step_caption, player.hidden(), Names { player, lang })
+    caption_of(phases, step, Names::playback_step_caption, player.hidden(), Names { player, lang })
 }
 
 /// Like [`caption`], but where several monitors take a step, it names the one that Why names.

@@ -84,19 +84,34 @@ impl Names<'_> {
     }
 
     pub(super) fn step_caption(&self, step: &Step) -> LocalizedText {
+        if let Some(clause) = reason_clause(step.kind) {
+            return self.caption_with_epoch(clause, step);
+        }
         let (_, caption) = phrases(step);
         self.fill_step(caption, step)
     }
 
-    pub(super) fn brief_step_caption(&self, step: &Step) -> LocalizedText {
+    /// Like [`Self::step_caption`], for a viewer who has no time to read Why.
+    pub(super) fn playback_step_caption(&self, step: &Step) -> LocalizedText {
+        if let Some(clause) = reason_clause(step.kind) {
+            return self.caption_with_epoch(clause, step);
+        }
         let (_, caption) = phrases(step);
-        let phrase = match caption {
-            phrase::CaptionTimedOut => phrase::BriefTimedOut,
-            phrase::CaptionProposed => phrase::BriefProposed,
-            phrase::CaptionExit => phrase::BriefExit,
-            phrase => phrase,
-        };
-        self.fill_step(phrase, step)
+        match caption {
+            phrase::CaptionTimedOut => self.fill_step(phrase::BriefTimedOut, step),
+            phrase::CaptionProbed => self.fill_step(phrase::BriefProbed, step),
+            phrase::CaptionAcked => self.fill_step(phrase::BriefAcked, step),
+            phrase::CaptionProposed => self.caption_with_epoch(phrase::BriefProposed, step),
+            phrase::CaptionExit => self.caption_with_epoch(phrase::BriefExit, step),
+            phrase::CaptionWon => self.caption_with_epoch(phrase::BriefWon, step),
+            _ => self.fill_step(caption, step),
+        }
+    }
+
+    /// Completes a clause about a proposal or a victory with what it did to the epoch.
+    fn caption_with_epoch(&self, clause: Phrase, step: &Step) -> LocalizedText {
+        let phrase = if step.has_raised_epoch { phrase::CaptionRaisedEpoch } else { phrase::CaptionInEpoch };
+        phrase.with("what", self.fill_step(clause, step)).with("epoch", u64::from(step.epoch))
     }
 
     fn fill_step(&self, phrase: Phrase, step: &Step) -> LocalizedText {
@@ -141,9 +156,13 @@ impl Names<'_> {
                 phrase.with("mons", self.mons(voters)).with("blocked", self.mons(blocked))
             }
             StepKind::Waiting { timeout, .. } => phrase.with("span", lang.span_fine(timeout)),
-            StepKind::AwaitingVictory { candidate: other }
-            | StepKind::Proposed(ProposalReason::NoVictory(Some(other)))
-            | StepKind::Won { contest: Contest::Rival(other), .. } => self.with_other(phrase, other),
+            StepKind::Proposed(ProposalReason::NoVictory(candidate, timeout)) => {
+                let other = candidate.map(|candidate| self.mon(candidate)).unwrap_or_default();
+                phrase.with("other", other).with("span", lang.span_fine(timeout))
+            }
+            StepKind::AwaitingVictory { candidate: other } | StepKind::Won { contest: Contest::Rival(other), .. } => {
+                self.with_other(phrase, other)
+            }
             StepKind::Won { contest: Contest::Outdated(epoch), .. } => phrase.with("newer", u64::from(epoch)),
             StepKind::Won { quorum, monmap_size, .. } => {
                 phrase.with("count", quorum.len() as u64).with("total", monmap_size as u64)
@@ -317,6 +336,20 @@ fn phrases(step: &Step) -> (Phrase, Phrase) {
     }
 }
 
+/// Returns the caption of a proposal with its reason, as a clause, if the reason has a short form.
+const fn reason_clause(kind: StepKind) -> Option<Phrase> {
+    let StepKind::Proposed(reason) = kind else { return None };
+    Some(match reason {
+        ProposalReason::Enter | ProposalReason::FoundQuorum => phrase::CaptionToJoin,
+        ProposalReason::Outsider => phrase::CaptionToAdmit,
+        ProposalReason::Outranks(Advantage::Rank) => phrase::CaptionLowerRank,
+        ProposalReason::Outranks(_) => phrase::CaptionBetterCandidate,
+        ProposalReason::NoVictory(..) => phrase::CaptionNoVictory,
+        ProposalReason::NoMajority => phrase::CaptionRoundTimedOut,
+        _ => return None,
+    })
+}
+
 /// Returns the phrases for the list and for the caption while a candidate is waiting for its timer.
 fn waiting_phrases(step: &Step, is_round_new: bool) -> (Phrase, Phrase) {
     let round = step.round.as_ref();
@@ -407,8 +440,8 @@ const fn proposal_phrase(reason: ProposalReason) -> Phrase {
         ProposalReason::Outranks(Advantage::Rank) => phrase::ReactionLowerRank,
         ProposalReason::Outranks(_) => phrase::ReactionBetterCandidate,
         ProposalReason::Outsider => phrase::ReactionOutsider,
-        ProposalReason::NoVictory(Some(_)) => phrase::ReactionNoVictoryFrom,
-        ProposalReason::NoVictory(None) => phrase::ReactionNoVictory,
+        ProposalReason::NoVictory(Some(_), _) => phrase::ReactionNoVictoryFrom,
+        ProposalReason::NoVictory(None, _) => phrase::ReactionNoVictory,
         ProposalReason::NoMajority => phrase::ReactionNoMajority,
         ProposalReason::UnexpectedVictory => phrase::ReactionUnexpectedVictory,
         ProposalReason::WeakerWinner => phrase::ReactionWeakerWinner,

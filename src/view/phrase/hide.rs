@@ -12,6 +12,7 @@ monscope_core::phrases! {
     PlainPhaseQuorum = "Normal",
     PlainPhaseSeveralLeaders = "Several leaders",
 
+    PlainCaptionProposed = "{=strong}{mon}{/} has proposed itself as leader.",
     PlainCaptionVoted = "The monitors are voting for {=strong}{mon}{/}.",
     PlainCaptionVotedInVain = "The monitors are voting for {=strong}{mon}{/}, which has exited and ignores them.",
     PlainCaptionWon = "{=strong}{mon}{/} has declared victory.",

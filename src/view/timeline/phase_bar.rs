@@ -147,7 +147,7 @@ fn assumed_end(start: Time, now: Time) -> Time {
     start + INITIAL_ASSUMED_DURATION * min_multiple.next_power_of_two()
 }
 
-fn outlook_segments(Outlook { phases, conclusion }: Outlook<'_>, start: Time, now: Time) -> Vec<PhaseSegment> {
+fn outlook_segments(Outlook { phases, conclusion, .. }: Outlook<'_>, start: Time, now: Time) -> Vec<PhaseSegment> {
     let outcome = conclusion.outcome();
     // An uneventful startup is not what the reader came to see.
     let hides_phases = start == Time::ZERO && outcome == Outcome::Quorum && now.since(conclusion.at) >= SETTLE_TIME;

@@ -122,6 +122,7 @@ impl<'a> Episode<'a> {
 #[derive(Clone, Copy)]
 pub struct Outlook<'a> {
     pub phases: &'a [Phase],
+    pub(super) steps: &'a [Step],
     pub conclusion: &'a Conclusion,
 }
 
@@ -255,7 +256,7 @@ impl Episodes {
 
     pub fn outlook(&self, player: &Player) -> Option<Outlook<'_>> {
         let analysis = self.current_entry(player)?.analysis.as_ref()?;
-        Some(Outlook { phases: &analysis.phases, conclusion: &analysis.conclusion })
+        Some(Outlook { phases: &analysis.phases, steps: &analysis.steps, conclusion: &analysis.conclusion })
     }
 
     /// Returns whether the run is only repeating itself, because the episode has concluded.

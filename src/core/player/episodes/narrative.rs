@@ -268,7 +268,7 @@ impl Narrative<'_> {
                 StepKind::Probed(ProbeReason::NewMonmap) | StepKind::Proposed(ProposalReason::NewMonmap)
                     if self.follows_monmap_commit(index) => {}
                 StepKind::Acked { .. } | StepKind::AckedLate | StepKind::Committing => {}
-                StepKind::Proposed(NoVictory(_)) => {
+                StepKind::Proposed(NoVictory(..)) => {
                     let late_ack = cause.filter(|cause| self.steps[*cause].kind == StepKind::AckedLate);
                     self.choose_if_any(late_ack, Importance::Essential);
                     self.choose(index, Importance::Essential);
@@ -528,6 +528,7 @@ fn fold_rounds(steps: &mut Vec<Step>, ends: &[usize]) {
                 kind: StepKind::Folded { rounds, victories, winners },
                 is_listed: true,
                 has_caption: false,
+                is_held: false,
                 remarks: Vec::from_iter(rival_remark(end, winners)),
                 ..end.clone()
             };

@@ -111,7 +111,7 @@ impl Trigger {
                 Branch::Hack2 | Branch::AAck2 => ProposalReason::NewerAck,
                 Branch::AConn7b2 => ProposalReason::ChangedScores,
                 Branch::Expire2a | Branch::AEnd2a if self.ends_round => ProposalReason::NoMajority,
-                Branch::Expire2a | Branch::AEnd2a => ProposalReason::NoVictory(self.candidate),
+                Branch::Expire2a | Branch::AEnd2a => ProposalReason::NoVictory(self.candidate, self.length),
                 Branch::Hvic4 | Branch::AClaim4 => ProposalReason::UnexpectedVictory,
                 Branch::AClaim3 => ProposalReason::WeakerWinner,
                 _ => return None,

@@ -1,9 +1,14 @@
-//! Selects the steps that explain an episode: one caption per phase, and a short list for the whole episode.
+//! Selects the steps that explain an episode: the captions, and a short list for the whole episode.
 
 use super::narrative::{MIN_NOTABLE_DELAY, list_steps};
-use super::step::{Decision, Step, StepKind};
-use crate::mon::Time;
+use super::step::{Decision, ProposalReason, Step, StepKind};
+use crate::mon::{Span, Time};
 use crate::player::phases::{Phase, PhaseKind};
+
+/// The number of steps that playback holds in one episode. Further rounds are a storm, which would play too long.
+const MAX_HELD_STEPS: usize = 10;
+/// Playback slows down simulated time, so it cannot hold a step whose phase ends in the same instant.
+const MIN_HELD_SPAN: Span = Span(1);
 
 pub(super) fn select_steps(observed: &[Step], phases: &[Phase]) -> Vec<Step> {
     let mut steps = observed.to_vec();
@@ -13,7 +18,8 @@ pub(super) fn select_steps(observed: &[Step], phases: &[Phase]) -> Vec<Step> {
     }
 
     list_steps(&mut steps);
-    steps.retain(|step| step.is_listed || step.has_caption);
+    hold_steps(&mut steps, phases);
+    steps.retain(|step| step.is_listed || step.has_caption || step.is_held);
     for index in 0..phases.len() {
         ensure_caption(steps_in_phase(&mut steps, phases, index));
     }
@@ -21,6 +27,65 @@ pub(super) fn select_steps(observed: &[Step], phases: &[Phase]) -> Vec<Step> {
     limit_moments(&mut steps);
     steps.shrink_to_fit();
     steps
+}
+
+/// Holds the steps that start a round or explain a delay.
+fn hold_steps(steps: &mut [Step], phases: &[Phase]) {
+    let mut held_count = 0;
+    let mut highest_epoch = 0;
+    for (index, phase) in phases.iter().enumerate().filter(|(_, phase)| !phase.kind.is_steady()) {
+        // A monitor that was left out starts its round in an old epoch.
+        if phase.kind == PhaseKind::Propose {
+            highest_epoch = 0;
+        }
+
+        let mut later_steps = steps_in_phase(steps, phases, index);
+        while let Some(step) = later_steps.split_off_first_mut() {
+            let is_notable = starts_round(step, phase, highest_epoch) || explains_delay(step, phase);
+            if step.kind.is_proposal() {
+                highest_epoch = highest_epoch.max(step.epoch);
+            }
+            if !is_notable || !has_time_after(step, phase, MIN_HELD_SPAN) || is_repeated(step, later_steps) {
+                continue;
+            }
+
+            step.is_held = true;
+            // After a probe, several monitors propose in one epoch, and the leading one already has the caption.
+            step.has_caption |= step.kind.is_turning_point() || step.epoch != phase.epoch;
+            held_count += 1;
+            if held_count == MAX_HELD_STEPS {
+                return;
+            }
+        }
+    }
+}
+
+/// Returns whether a step is the first proposal in its epoch, or the one with which the leading candidate takes over.
+fn starts_round(step: &Step, phase: &Phase, highest_epoch: u32) -> bool {
+    let StepKind::Proposed(reason) = step.kind else { return false };
+    step.epoch > highest_epoch || (matches!(reason, ProposalReason::Outranks(_)) && is_leading(step, phase))
+}
+
+/// Returns whether the next proposal repeats this one. A heal can release many proposals with the same answer.
+fn is_repeated(step: &Step, later_steps: &[Step]) -> bool {
+    let next = later_steps.iter().find(|later| later.kind.is_proposal());
+    next.is_some_and(|next| next.mon == step.mon && next.kind == step.kind && next.epoch > step.epoch)
+}
+
+/// Returns whether a step is the caption of a Wait, or of the acks to a monitor that has exited, which cause one.
+fn explains_delay(step: &Step, phase: &Phase) -> bool {
+    let is_wait = phase.kind == PhaseKind::Wait && has_time_after(step, phase, MIN_NOTABLE_DELAY);
+    let is_in_vain = matches!(step.kind, StepKind::Acked { is_ignored: true, .. });
+    step.has_caption && (is_wait || is_in_vain)
+}
+
+/// Returns whether a phase lasts for at least `span` after its step.
+fn has_time_after(step: &Step, phase: &Phase, span: Span) -> bool {
+    phase.end.is_some_and(|end| end.since(step.at) >= span)
+}
+
+fn is_leading(step: &Step, phase: &Phase) -> bool {
+    Some(step.mon) == phase.candidate && step.epoch == phase.epoch
 }
 
 /// Gives the caption to the first step of a phase, if none has it.
@@ -67,17 +132,16 @@ fn select_caption(steps: &mut [Step], phase: &Phase, follows_probe: bool) {
 /// Returns the index of the step that best describes a phase.
 fn find_caption(steps: &[Step], phase: &Phase, follows_probe: bool) -> Option<usize> {
     let first = |matches: &dyn Fn(&Step) -> bool| steps.iter().position(matches);
-    let is_leading = |step: &Step| Some(step.mon) == phase.candidate && step.epoch == phase.epoch;
     match phase.kind {
         PhaseKind::Detect => steps.iter().rposition(|step| matches!(step.kind, StepKind::Undetected(_))),
         // A sync belongs to this phase, and takes most of it.
         PhaseKind::Probe => first(&|step| step.kind == StepKind::Decided(Decision::Synchronize))
             .or_else(|| first(&|step| step.kind.is_probe())),
-        PhaseKind::Propose if follows_probe => first(&|step| step.kind.is_proposal() && is_leading(step))
+        PhaseKind::Propose if follows_probe => first(&|step| step.kind.is_proposal() && is_leading(step, phase))
             .or_else(|| first(&|step| step.kind.is_proposal())),
         // Without a probe before it, the first proposal is the reason for the election.
         PhaseKind::Propose => first(&|step| step.kind.is_proposal()),
-        PhaseKind::Vote => first(&|step| matches!(step.kind, StepKind::Acked { .. }) && is_leading(step)),
+        PhaseKind::Vote => first(&|step| matches!(step.kind, StepKind::Acked { .. }) && is_leading(step, phase)),
         PhaseKind::Wait => first(&|step| {
             use StepKind::{AwaitingVictory, FoundTooFew, Waiting};
             matches!(step.kind, AwaitingVictory { .. } | FoundTooFew { .. } | Waiting { is_strongest: true, .. })

@@ -22,6 +22,8 @@ pub struct Step {
     /// The sender of the message that the monitor handled.
     pub peer: Option<MonId>,
     pub epoch: u32,
+    /// Whether the monitor raised its epoch itself, instead of keeping it or adopting that of a message.
+    pub has_raised_epoch: bool,
     pub kind: StepKind,
     /// The round that the step reports on. For a new proposal, it is the round that has just failed.
     pub round: Option<Round>,
@@ -31,8 +33,10 @@ pub struct Step {
     /// The index of the step that caused this one, among all observed steps.
     pub(super) cause: Option<usize>,
     pub(crate) is_listed: bool,
-    /// Whether the caption changes to this step. Each phase has at most one such step.
+    /// Whether the caption changes to this step. A phase has one such step, or one for each round that starts in it.
     pub has_caption: bool,
+    /// Whether playback slows down from this step on, so that its caption is never skipped.
+    pub is_held: bool,
     /// When continuous playback changes to this caption, if there is time to read it.
     pub playback_start: Option<Time>,
 }
@@ -139,8 +143,8 @@ pub enum ProposalReason {
     ChangedScores,
     /// The peer proposed from outside the quorum.
     Outsider,
-    /// The election timer fired after the monitor had acked this candidate, or none.
-    NoVictory(Option<MonId>),
+    /// The election timer fired after the monitor had acked this candidate, or none, and had waited this long.
+    NoVictory(Option<MonId>, Span),
     /// The election timer fired while the monitor was a candidate.
     NoMajority,
     UnexpectedVictory,
@@ -304,6 +308,12 @@ impl StepKind {
         )
     }
 
+    /// Returns whether this is a proposal with a notable reason, unlike the one that follows the probes of a failover.
+    pub(in crate::player) const fn is_turning_point(self) -> bool {
+        use ProposalReason::{FoundMajority, FoundOwnQuorum};
+        self.is_proposal() && !matches!(self, Self::Proposed(FoundMajority | FoundOwnQuorum))
+    }
+
     pub(super) const fn is_fold(self) -> bool {
         matches!(self, Self::Folded { .. })
     }
@@ -311,7 +321,7 @@ impl StepKind {
 
 impl Step {
     pub(super) const fn new(event: &Event, mon: MonId, kind: StepKind) -> Self {
-        let Event { id, at, peer, epoch, .. } = *event;
+        let Event { id, at, peer, epoch, epoch_before, message_epoch, .. } = *event;
         Self {
             event: id,
             at,
@@ -319,6 +329,7 @@ impl Step {
             mon,
             peer,
             epoch,
+            has_raised_epoch: epoch > epoch_before && epoch > message_epoch,
             kind,
             round: None,
             explains_votes: false,
@@ -326,6 +337,7 @@ impl Step {
             cause: None,
             is_listed: false,
             has_caption: false,
+            is_held: false,
             playback_start: None,
         }
     }

@@ -1,7 +1,8 @@
 //! Playback that gives each phase a fixed time on screen, however long it lasts in the simulation.
 //!
 //! A phase gets longer if its messages need more time, and a brief Detect or Wait gets less. A round without a victory
-//! plays faster, and playback after an episode's conclusion is in real time.
+//! plays faster, and playback after an episode's conclusion is in real time. A held step, such as a Wait or a proposal
+//! in a new epoch, gets enough time for its caption.
 
 use std::num::NonZeroU32;
 
@@ -9,6 +10,7 @@ use super::time_lapse::TimeLapse;
 use super::{Phase, PhaseKind, Phases};
 use crate::mon::{Span, Time};
 use crate::player::Player;
+use crate::player::episodes::step::Step;
 use crate::sim::EventId;
 
 /// The maximum number of simulation steps per call to `PhaseClock::play`. On a slow device, playback then lags instead
@@ -17,6 +19,11 @@ const MAX_STEPS_PER_CALL: usize = 20_000;
 
 /// The minimum screen time of a Detect or Wait phase, so that even a short one is visible.
 const MIN_WAIT_SCREEN_US: u64 = 400_000;
+
+/// The minimum screen time of a held step.
+const HOLD_US: u64 = 1_800_000;
+/// The same for a turning point, whose caption also gives a reason.
+const LONG_HOLD_US: u64 = 2_400_000;
 
 /// The maximum time between Commit phases that belong to the same series of updates.
 const MAX_COMMIT_SERIES_GAP: Span = Span::from_secs(1);
@@ -38,11 +45,37 @@ impl PhaseKind {
     pub const fn default_screen_time_us(self) -> Option<u64> {
         match self {
             Self::Quorum | Self::Blocked => None,
-            Self::Probe | Self::Recover => Some(1_000_000),
+            Self::Recover => Some(1_000_000),
+            Self::Probe => Some(1_100_000),
             Self::Detect | Self::Wait | Self::Victory => Some(1_200_000),
+            Self::Vote => Some(1_700_000),
             Self::Propose => Some(1_800_000),
-            Self::Vote | Self::Commit => Some(2_400_000),
+            Self::Commit => Some(2_400_000),
         }
+    }
+}
+
+/// A phase or a part of one, which plays at one rate.
+#[derive(Clone, Copy, Debug)]
+pub struct PacedPeriod {
+    pub(in crate::player) first_event: u32,
+    pub start: Time,
+    pub end: Time,
+    pub screen_us: u64,
+}
+
+impl PacedPeriod {
+    pub const fn duration(self) -> Span {
+        self.end.since(self.start)
+    }
+
+    /// Returns the screen time of `span` within the period. A period of zero duration takes its whole screen time.
+    pub fn screen_us_for(self, span: Span) -> u64 {
+        self.rate().screen_us_for(span)
+    }
+
+    const fn rate(self) -> PlaybackRate {
+        PlaybackRate { simulated_us: self.duration().as_micros(), screen_us: self.screen_us }
     }
 }
 
@@ -68,11 +101,11 @@ impl PlaybackRate {
     }
 }
 
-/// The playback rate of a phase, and the time at which it stops applying.
+/// A playback rate, and the time at which it stops applying.
 #[derive(Clone, Copy)]
 struct Pace {
     rate: PlaybackRate,
-    /// The end of the phase, if that is known.
+    /// The end of the phase or period, if that is known.
     end: Option<Time>,
 }
 
@@ -105,8 +138,8 @@ fn follows_recent_commit(commit: &Phase, earlier_phases: &[Phase]) -> bool {
     recent_phases.any(|phase| phase.kind == PhaseKind::Commit)
 }
 
-/// Returns how long a phase stays on screen, in microseconds, or `None` if it plays in real time.
-pub(crate) fn screen_time_us(phases: &[Phase], index: usize) -> Option<u64> {
+/// Returns how long a phase without held steps stays on screen, in microseconds, or `None` if it plays in real time.
+fn screen_time_us(phases: &[Phase], index: usize) -> Option<u64> {
     let phase = phases.get(index)?;
     let default_screen_us = phase.kind.default_screen_time_us()?;
     let duration_us = phase.end?.since(phase.start).as_micros();
@@ -119,7 +152,7 @@ pub(crate) fn screen_time_us(phases: &[Phase], index: usize) -> Option<u64> {
 
     let mut round_phases = later_phases.iter().take_while(|other| other.round == phase.round);
     let has_round_failed = round_phases.all(|other| other.kind != PhaseKind::Victory);
-    let is_shortened = has_round_failed && !matches!(phase.kind, PhaseKind::Detect | PhaseKind::Commit);
+    let is_shortened = has_round_failed && matches!(phase.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
     let screen_us = if is_shortened { default_screen_us / 2 } else { default_screen_us };
 
     if matches!(phase.kind, PhaseKind::Detect | PhaseKind::Wait) {
@@ -130,16 +163,49 @@ pub(crate) fn screen_time_us(phases: &[Phase], index: usize) -> Option<u64> {
     (duration_us <= default_screen_us).then_some(screen_us)
 }
 
+/// Divides a phase at its held `steps`, and gives each part its screen time. Empty if the phase plays in real time.
+pub(in crate::player) fn paced_periods(phases: &[Phase], index: usize, steps: &[Step]) -> Vec<PacedPeriod> {
+    let Phase { kind, first_event, start, end: Some(end), .. } = phases[index] else { return Vec::new() };
+    let usual_us = screen_time_us(phases, index);
+    let mut held_steps = steps.iter().filter(|step| step.is_held && (start..end).contains(&step.at)).peekable();
+    if kind.is_steady() || (usual_us.is_none() && held_steps.peek().is_none()) {
+        return Vec::new();
+    }
+
+    let mut periods = Vec::new();
+    let mut period = PacedPeriod { first_event, start, end, screen_us: 0 };
+    for step in held_steps {
+        if step.at > period.start {
+            periods.push(PacedPeriod { end: step.at, ..period });
+            period = PacedPeriod { first_event: step.event.get(), start: step.at, end, screen_us: 0 };
+        }
+        period.screen_us += if step.kind.is_turning_point() { LONG_HOLD_US } else { HOLD_US };
+    }
+    periods.push(period);
+
+    // A hold never speeds playback up.
+    let simulated_us = end.since(start).as_micros();
+    let usual_rate = PlaybackRate { simulated_us, screen_us: usual_us.unwrap_or(simulated_us) };
+    for period in &mut periods {
+        period.screen_us = period.screen_us.max(usual_rate.screen_us_for(period.duration()));
+    }
+    periods
+}
+
 impl Phases {
     /// Returns whether nothing new is happening, so that playback may fast-forward.
     pub fn is_idle(&self, player: &Player) -> bool {
         self.current_phase(player).kind.is_steady() || self.episodes.is_settled(player)
     }
 
-    /// Returns how long the current phase stays on screen, in microseconds, or `None` if it plays in real time.
-    pub fn screen_time_us(&self, player: &Player) -> Option<u64> {
-        let screen_us = screen_time_us(self.all(), self.current_index(player))?;
-        if self.episodes.is_settled(player) { None } else { Some(screen_us) }
+    /// Returns the period that `player` is in, or `None` if it plays in real time.
+    pub fn paced_period(&self, player: &Player) -> Option<PacedPeriod> {
+        if self.episodes.is_settled(player) {
+            return None;
+        }
+        let steps = self.episodes.outlook(player).map_or(&[][..], |outlook| outlook.steps);
+        let periods = paced_periods(self.all(), self.current_index(player), steps);
+        periods.into_iter().rfind(|period| period.start <= player.now())
     }
 
     /// Returns the time until which the current phase may be fast-forwarded, if playback stops at `stop`.
@@ -214,7 +280,7 @@ impl Player {
 /// A run with its phases.
 type PhasedRun<'a> = (&'a mut Player, &'a mut Phases);
 
-/// Plays a run phase by phase. Time is linear within a phase.
+/// Plays a run phase by phase. Time is linear within each [`PacedPeriod`].
 #[derive(Clone, Debug, Default)]
 pub struct PhaseClock {
     /// Whether to fast-forward steady phases instead of playing them in real time.
@@ -343,17 +409,13 @@ impl PhaseClock {
     }
 
     fn current_pace(&self, phases: &Phases, player: &Player) -> Pace {
-        let phase = phases.current_phase(player);
-        let rate = match (phase.end, phases.screen_time_us(player)) {
-            (Some(end), Some(screen_us)) => {
-                PlaybackRate { simulated_us: end.since(phase.start).as_micros(), screen_us }
-            }
-            _ => {
-                let real_time_factor = if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 };
-                PlaybackRate { simulated_us: real_time_factor, screen_us: 1 }
-            }
-        };
-        Pace { rate, end: phase.end }
+        if let Some(period) = phases.paced_period(player) {
+            return Pace { rate: period.rate(), end: Some(period.end) };
+        }
+
+        let real_time_factor = if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 };
+        let rate = PlaybackRate { simulated_us: real_time_factor, screen_us: 1 };
+        Pace { rate, end: phases.current_phase(player).end }
     }
 }
 

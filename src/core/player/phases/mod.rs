@@ -354,7 +354,7 @@ impl Phases {
     }
 
     pub fn focus(&self, player: &Player) -> Focus {
-        let Phase { kind, candidate, epoch, .. } = self.current_phase(player);
+        let Phase { kind, candidate, epoch, first_event, .. } = self.current_phase(player);
         let side = self.followed_side(&player.world).to_vec();
         let mut focus = Focus { phase: Some(kind), candidate, epoch, side, ..Focus::default() };
 
@@ -362,6 +362,17 @@ impl Phases {
         let Some(episode) = self.episodes.current(player) else { return focus };
         focus.outcome = episode.outcome();
         focus.faults = faults_in_force(&player.world);
+
+        // Where several rounds start in one phase, highlight the one that the caption describes.
+        if kind == PhaseKind::Propose
+            && let Some(step) = episode.all_steps.iter().rfind(|step| step.has_caption)
+            && step.is_held
+            && step.event.get() >= first_event
+            && (focus.side.is_empty() || focus.side.contains(&step.mon))
+        {
+            focus.candidate = Some(step.mon);
+            focus.epoch = step.epoch;
+        }
 
         if let Some(conclusion) = episode.conclusion
             && let Some(persistent_faults) = &conclusion.persistent_faults

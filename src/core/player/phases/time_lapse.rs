@@ -1,14 +1,14 @@
 //! Shortens a long playback by speeding up its idle time and its middle election rounds.
 
 use super::clock::{FAST_FORWARD_FACTOR, mul_div};
-use super::{PhaseKind, Phases};
+use super::{Phase, PhaseKind, Phases};
 use crate::mon::{Span, Time};
 use crate::player::Player;
 
 /// The screen time of one idle period, however long it is.
 const MAX_IDLE_US: u64 = 4_000_000;
 /// The screen time of the deciding round. An ordinary election takes less, so it keeps its pace.
-const MAX_ROUND_US: u64 = 12_000_000;
+const MAX_ROUND_US: u64 = 13_000_000;
 /// The screen time that everything else shares, even if that exceeds the limit.
 const MIN_REMAINDER_US: u64 = 3_000_000;
 
@@ -179,27 +179,20 @@ fn append_period(periods: &mut Vec<Period>, period: Period) {
     }
 }
 
-/// Returns the period from the position of `player` to the end of its phase, or to `stop` if that is earlier.
+/// Returns the period from the position of `player` to the next change of pace, or to `stop` if that is earlier.
 fn current_period(phases: &Phases, player: &Player, stop: Time) -> Period {
-    let phase = phases.current_phase(player);
-    let phase_end = phases.known_end(player);
+    let Phase { kind, round, .. } = phases.current_phase(player);
     let start = player.now();
-    let end = phase_end.min(stop);
+    if let Some(paced) = phases.paced_period(player) {
+        let end = paced.end.min(stop);
+        let screen_us = paced.screen_us_for(end.since(start));
+        return Period { start, end, screen_us, round: Some(round), kind, is_hurried: false };
+    }
 
-    let phase_us = phases.screen_time_us(player);
-    let screen_us = match phase_us {
-        // A phase of zero duration takes its whole screen time. Any other takes the share that lies in the period.
-        Some(phase_us) if phase_end == phase.start => phase_us,
-        Some(phase_us) => mul_div(phase_us, end.since(start).as_micros(), phase_end.since(phase.start).as_micros()),
-        // Idle time is fast-forwarded, except for a lead-in that plays in real time.
-        None => {
-            let lead_in_start = phases.fast_forward_end(player, stop).max(start).min(end);
-            let fast_forward_us = lead_in_start.since(start).as_micros() / FAST_FORWARD_FACTOR;
-            let lead_in_us = end.since(lead_in_start).as_micros();
-            fast_forward_us + lead_in_us
-        }
-    };
-
-    let round = phase_us.is_some().then_some(phase.round);
-    Period { start, end, screen_us, round, kind: phase.kind, is_hurried: false }
+    // Idle time is fast-forwarded, except for a lead-in that plays in real time.
+    let end = phases.known_end(player).min(stop);
+    let lead_in_start = phases.fast_forward_end(player, stop).max(start).min(end);
+    let fast_forward_us = lead_in_start.since(start).as_micros() / FAST_FORWARD_FACTOR;
+    let lead_in_us = end.since(lead_in_start).as_micros();
+    Period { start, end, screen_us: fast_forward_us + lead_in_us, round: None, kind, is_hurried: false }
 }

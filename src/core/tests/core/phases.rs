@@ -93,11 +93,16 @@ fn seconds_to_victory(monitors: usize, seed: u64, action: &str) -> f64 {
 
 #[test]
 fn playback_shows_a_new_leader_after_about_eight_seconds() {
-    for action in ["kill a", "partition a b | c d e", "quorum exit a"] {
+    for (action, max_seconds) in [("kill a", 10.0), ("partition a b | c d e", 14.0)] {
         let mut seconds: Vec<f64> = (0..10).map(|seed| seconds_to_victory(5, seed, action)).collect();
         seconds.sort_by(f64::total_cmp);
-        // With some seeds, the first round after a partition fails.
-        assert!((7.5..8.2).contains(&seconds[5]) && seconds[0] > 7.5 && seconds[9] < 10.0, "{action}: {seconds:?}");
+        // With some seeds, the first round after a partition fails, and playback holds its captions.
+        assert!((7.5..8.2).contains(&seconds[5]), "{action}: {seconds:?}");
+        assert!(seconds[0] > 7.5 && seconds[9] < max_seconds, "{action}: {seconds:?}");
+    }
+    // An exit takes two to four rounds, and playback holds the caption of each.
+    for seed in 0..10 {
+        assert!((11.0..17.0).contains(&seconds_to_victory(5, seed, "quorum exit a")), "seed {seed}");
     }
     assert!((7.0..8.0).contains(&seconds_to_victory(31, 0, "kill a")));
 }

@@ -34,14 +34,13 @@ struct Interval {
 #[derive(Clone, Copy)]
 pub(super) struct Pace {
     kind: IntervalKind,
-    /// The simulated duration of the phase and its screen time in microseconds, unless it plays in real time.
+    /// The simulated duration of the paced period and its screen time in microseconds, unless it plays in real time.
     phase_durations: Option<(Span, u64)>,
 }
 
 impl Pace {
     pub(super) fn new(player: &Player, phases: &Phases) -> Self {
-        let phase = phases.all()[phases.current_index(player)];
-        let phase_durations = phase.end.map(|end| end.since(phase.start)).zip(phases.screen_time_us(player));
+        let phase_durations = phases.paced_period(player).map(|period| (period.duration(), period.screen_us));
 
         let bar = PhaseBar::new(player, phases);
         let kind = match bar.segments[bar.current_index].kind {

@@ -57,7 +57,7 @@ fn a_long_step_takes_at_most_twenty_seconds_and_shows_its_deciding_vote() {
     for (text, links, has_election) in cases {
         let (duration_ms, vote_ms) = time_step(text, links, true);
         assert!((3_000..=20_000).contains(&duration_ms), "{text} {links:?}: {duration_ms}");
-        assert!(!has_election || vote_ms >= 2_300, "{text} {links:?}: {vote_ms}");
+        assert!(!has_election || vote_ms >= 1_600, "{text} {links:?}: {vote_ms}");
     }
 }
 

@@ -161,7 +161,7 @@ fn each_moment_of_a_failover_shows_its_messages() {
 }
 
 #[test]
-fn playback_has_a_caption_per_phase_and_then_runs_in_real_time() {
+fn playback_has_a_caption_per_phase_or_round_and_then_runs_in_real_time() {
     for action in ["kill a", "kill a b c", "cut a - b", "quorum exit a"] {
         let mut player = play_until(&format!("monitors 5; at 10s {action}"), 10);
         let (mut phases, mut clock, mut captions) = (Phases::analyzed(&player), PhaseClock::default(), Vec::new());
@@ -171,7 +171,10 @@ fn playback_has_a_caption_per_phase_and_then_runs_in_real_time() {
             clock.play(16_000, 1_000, (&mut player, &mut phases), None);
         }
         captions.dedup();
-        assert!(captions.len() <= phases.current_index(&player) - first_phase + 1, "{action}: {captions:#?}");
+        let steps = phases.episodes.current(&player).expect("an episode").all_steps;
+        let later_rounds = steps.iter().filter(|it| matches!(it.kind, StepKind::Proposed(_)) && it.is_held).skip(1);
+        let phase_count = phases.current_index(&player) - first_phase + 1;
+        assert!(captions.len() <= phase_count + later_rounds.count(), "{action}: {captions:#?}");
         let start = player.now();
         (0..300).for_each(|_| clock.play(100_000, 1_000, (&mut player, &mut phases), None));
         assert_eq!(player.now().since(start).0 / 100_000, 300, "{action}");

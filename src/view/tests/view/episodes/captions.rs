@@ -1,7 +1,9 @@
 //! The captions of continuous playback: how many there are, and how long each can be read.
 
-use monscope_core::player::phases::Phases;
+use monscope_core::mon::Span;
+use monscope_core::player::Player;
 use monscope_core::player::phases::clock::PhaseClock;
+use monscope_core::player::phases::{PhaseKind, Phases};
 use monscope_core::text::Lang;
 use monscope_view::episodes::captions;
 
@@ -50,5 +52,57 @@ fn every_caption_lasts_a_second_whatever_the_seed() {
         for captions in [watch(&scenario, 5), watch(&format!("{scenario}; at 60s {repair}"), 60)] {
             assert!(captions.iter().all(|(_, screen_ms)| *screen_ms >= 1_000), "{scenario}: {captions:#?}");
         }
+    }
+}
+
+#[test]
+fn playback_holds_a_caption_for_every_wait_and_every_new_epoch() {
+    for (seed, (fault, repair)) in (0..45).zip(EXPERIMENTS.iter().cycle()) {
+        let edition = if seed % 2 == 0 { "" } else { "edition modern; " };
+        let first = format!("monitors 5; {edition}seed {seed}; latency 20ms..60ms; at 5s {fault}");
+        for (scenario, start_s) in [(format!("{first}; at 60s {repair}"), 60), (first, 5)] {
+            let captions = watch(&scenario, start_s);
+            let count_held = |words: &[String]| {
+                let has_words = |text: &str| words.iter().any(|word| text.contains(word));
+                captions.iter().filter(|(text, screen_ms)| has_words(text) && *screen_ms >= 1_700).count()
+            };
+
+            let mut player = play_until(&scenario, start_s);
+            let phases = Phases::analyzed(&player);
+            let outlook = phases.episodes.outlook(&player).expect("an analyzed episode");
+            let waits = outlook.phases.iter().filter(|phase| phase.kind == PhaseKind::Wait);
+            let long_waits = waits.filter(|wait| wait.end.is_some_and(|end| end.since(wait.start) >= Span::SECOND));
+            let wait_words = ["is waiting", "but needs", "too few"].map(String::from);
+            assert!(count_held(&wait_words) >= long_waits.count(), "{scenario}: {captions:#?}");
+
+            // The minority's rounds have no captions.
+            if fault.starts_with("partition") {
+                continue;
+            }
+            let mut epochs = vec![highest_epoch(&player)];
+            while !phases.episodes.is_settled(&player) {
+                player.step();
+                epochs.push(highest_epoch(&player));
+            }
+            epochs.dedup();
+            for epoch in &epochs[1..] {
+                let words = [format!("its epoch to {epoch}."), format!("in epoch {epoch}.")];
+                assert!(count_held(&words) > 0, "{scenario}, epoch {epoch}: {captions:#?}");
+            }
+        }
+    }
+}
+
+fn highest_epoch(player: &Player) -> u32 {
+    player.world().monitors().iter().map(|monitor| monitor.elector.epoch()).max().unwrap_or(0)
+}
+
+#[test]
+fn a_plain_failover_plays_for_less_than_ten_seconds() {
+    for seed in 0..20 {
+        let captions = watch(&format!("monitors 5; seed {seed}; latency 20ms..60ms; at 5s kill a"), 5);
+        let is_plain = captions.iter().any(|(text, _)| text.ends_with("victory, raising its epoch to 6."));
+        let screen_ms: u64 = captions.iter().map(|(_, screen_ms)| screen_ms).sum();
+        assert!(!is_plain || screen_ms <= 9_800 + FRAME_MS, "{seed}: {captions:#?}");
     }
 }

@@ -122,7 +122,7 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                             event.epoch_before + 1 == step.epoch
                                 && peer_rank.is_none_or(|rank| !before().quorum.contains(rank))
                         }
-                        ProposalReason::NoVictory(candidate) => {
+                        ProposalReason::NoVictory(candidate, _) => {
                             candidate
                                 == resolve_ranks(world, step.mon, before().elector.leader_acked().into_iter().collect())
                                     .iter()
