@@ -59,7 +59,7 @@ const PAGE_DEPENDENCIES: DependencyRules = &[
     ("timeline", &["browser", "stage", "state", "widgets"]),
     ("sequence", &["browser", "stage", "state"]),
     ("code", &["browser", "stage", "state", "widgets"]),
-    ("figure", &["browser", "code", "sequence", "stage", "state", "widgets"]),
+    ("figure", &["browser", "code", "phases", "sequence", "stage", "state", "widgets"]),
     ("editor", &["browser", "state", "widgets"]),
     ("panels", &["browser", "code", "editor", "sequence", "stage", "state", "widgets"]),
     ("experiments", &["browser", "panels", "stage", "state", "widgets"]),

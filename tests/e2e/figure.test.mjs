@@ -63,10 +63,12 @@ test("links apply an action, play a phase and show a monitor, by keyboard", () =
     assert.equal(await caption(), "mon.b is leading a quorum of 4 of the 5 monitors.");
     assert.equal(await link("mon.b").getAttribute("data-state"), "leader");
     assert.equal((await heard("victory")).at(-1).leader, 1);
+    assert.equal(await figure.locator(".scrubber .long:visible").count(), 2, "Detect and Wait stand out");
 
     await link("proposals").press("Enter");
     await stopped();
     assert.match(await caption(), /proposed itself/);
+    assert.equal(await figure.locator(".scrubber small").count(), 2, "only Detect and Probe have ended");
     await link("votes").press("Enter");
     await stopped();
     assert.match(await slider.getAttribute("aria-valuetext"), /^Vote, /);

@@ -80,7 +80,7 @@ test("a failover plays by phase, and the bar and the buttons move through it", S
     page.assertNoComplaints();
   }));
 
-test("a phase has its name where that fits, and always a tooltip and an icon of its own", () =>
+test("a phase has its name and duration where they fit, and always a tooltip and an icon of its own", () =>
   withPage({}, async (page) => {
     await at(page, 25_000, "", "Phases");
     const bar = page.region.getByRole("group", { name: "Phases" });
@@ -93,6 +93,9 @@ test("a phase has its name where that fits, and always a tooltip and an icon of 
       for (const name of names) {
         assert.ok(await bar.getByText(name).first().evaluate(isLegible), `${name} at ${width} px`);
       }
+      const durations = await bar.locator("small:visible").all();
+      assert.ok(durations.length >= names.length, `durations at ${width} px`);
+      for (const duration of durations) assert.ok(await duration.evaluate(isLegible), `a duration at ${width} px`);
     }
 
     await page.page.setViewportSize({ width: 360, height: 640 });

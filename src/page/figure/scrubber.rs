@@ -13,6 +13,7 @@ use yew::prelude::*;
 use super::{Controller, ControllerProps, callback, use_controller};
 use crate::browser::keys::plain_key;
 use crate::browser::use_element;
+use crate::phases::phase_duration;
 use crate::phrase;
 use crate::state::{RunHandle, UpdateRate};
 use crate::widgets::Slider;
@@ -49,7 +50,14 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
     };
     let render_item = |(index, segment): (usize, &ClipSegment)| {
         let class = (index == current_index).then_some("current");
-        html! { <li {class}><span>{ label_of(segment, hidden) }</span></li> }
+        html! {
+            <li {class}>
+                <span>{ label_of(segment, hidden) }</span>
+                if index < current_index && let Some(duration) = segment.phase_duration() {
+                    { phase_duration(duration, lang) }
+                }
+            </li>
+        }
     };
     let segment_count = clip.segments().len();
     let class = classes!(

@@ -32,9 +32,11 @@ pub(crate) fn EpisodeRow() -> Html {
         }
     };
 
+    // "Start" and a single fault add nothing to the phases, and would take room from the lanes. Beside the editor,
+    // the second chip can be a note.
+    let min_chip_count = if has_notes { 2 } else { 3 };
     html! {
-        // A lone "Start" would look like the button that starts the run.
-        <div class="episode-row" ref={root} role="group" hidden={chips.len() < 2}
+        <div class="episode-row" ref={root} role="group" hidden={chips.len() < min_chip_count}
             aria-label={lang.text(phrase::EpisodesLabel)}>
             { for chips.iter().map(button) }
         </div>

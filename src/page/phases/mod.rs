@@ -2,14 +2,14 @@
 
 mod episode_row;
 
-use monscope_core::mon::Kind;
+use monscope_core::mon::{Kind, Span};
 use monscope_core::player::phases::PhaseKind;
 use monscope_core::scenario::ConceptSet;
 use monscope_core::text::{Lang, Line};
 use monscope_view::draw::glyph;
 use monscope_view::episodes::captions;
 use monscope_view::playback::PlaybackCommand;
-use monscope_view::timeline::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
+use monscope_view::timeline::phase_bar::{MIN_LONG_PHASE, PhaseBar, PhaseSegment, SegmentKind};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -82,7 +82,6 @@ fn phase_button(run: &RunHandle, bar: &PhaseBar, index: usize, segment: PhaseSeg
         Some(kind) if is_current => Some(["k-", glyph::of(kind).hue].concat()),
         _ => None,
     };
-    let duration_text = bar.duration(index).map(|span| lang.span_fine(span));
 
     let run = run.clone();
     html! {
@@ -90,9 +89,14 @@ fn phase_button(run: &RunHandle, bar: &PhaseBar, index: usize, segment: PhaseSeg
             aria-current={is_current.then_some("step")}
             onclick={move |_| run.play(PlaybackCommand::GoToPhase(segment))}>
             { phase_icon(segment.kind) }<b class={color}>{ label }</b>
-            if let Some(duration_text) = duration_text { { " " }<span>{ duration_text }</span> }
+            if let Some(duration) = bar.duration(index) { { " " }{ phase_duration(duration, lang) } }
         </button>
     }
+}
+
+/// Renders how long a phase took.
+pub(crate) fn phase_duration(duration: Span, lang: Lang) -> Html {
+    html! { <small class={(duration >= MIN_LONG_PHASE).then_some("long")}>{ lang.span_fine(duration) }</small> }
 }
 
 fn phase_icon(kind: SegmentKind) -> Html {

@@ -47,6 +47,11 @@ impl ClipSegment {
         screen_time_us.clamp(MIN_WEIGHT_US, MAX_WEIGHT_US)
     }
 
+    /// Returns how long the segment's phase lasted, unless it is steady.
+    pub fn phase_duration(&self) -> Option<Span> {
+        if self.kind?.is_steady() { None } else { Some(self.end.since(self.phase_start)) }
+    }
+
     const fn duration(&self) -> Span {
         self.end.since(self.start)
     }

@@ -5,7 +5,7 @@ use monscope_core::scenario::Concept;
 
 use super::facts::Step;
 use super::picture::{LabelStyle, Layer, Picture};
-use super::{FOOTER_HEIGHT, RelatedEvents, Style, TimelineView, XRange};
+use super::{FOOTER_HEIGHT, MIN_LABELED_BAR_HEIGHT, RelatedEvents, Style, TimelineView, XRange};
 use crate::draw::Anchor;
 use crate::draw::text_width::text_width;
 use crate::phrase;
@@ -18,9 +18,6 @@ const BAR_OVERSCAN: f32 = 24.0;
 
 /// The minimum width at which the bar of an electing monitor is outlined rather than filled, in pixels.
 const MIN_OUTLINED_BAR_WIDTH: f32 = 3.0;
-
-/// The minimum height of a bar that holds an epoch, in pixels.
-const MIN_LABELED_BAR_HEIGHT: f32 = 12.0;
 
 /// Caches the time at the right edge of each pixel, for use by all lanes.
 struct PixelTimeCache {

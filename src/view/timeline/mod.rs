@@ -98,6 +98,8 @@ const ONE_LINE_FOOTER_HEIGHT: f32 = 24.0;
 /// The space below the lanes in the compact styles, for two lines of text.
 const TWO_LINE_FOOTER_HEIGHT: f32 = 39.0;
 const MIN_HEIGHT_FOR_TWO_LINES: f32 = 72.0;
+/// The minimum height of a bar that holds an epoch.
+const MIN_LABELED_BAR_HEIGHT: f32 = 11.0;
 /// The maximum height of the single bar of [`Style::Bar`].
 const MAX_SINGLE_BAR_HEIGHT: f32 = 22.0;
 /// The space above and below the lanes when the phase bar is the axis.
@@ -141,12 +143,16 @@ impl Heights {
         }
 
         // In tall lanes, the bars have their full height. In other lanes, they shrink with the lane.
-        let min_tall_pitch = if scale.phase_axis.is_some() { 15.0 } else { 19.0 };
+        let min_tall_pitch = if scale.phase_axis.is_some() { 13.0 } else { 19.0 };
         let has_tall_lanes = pitch >= min_tall_pitch;
         Self {
             top: header_height,
             pitch,
-            bar: if has_tall_lanes { f32::min(14.0, pitch - 3.0) } else { (pitch * 0.55).max(2.0) },
+            bar: if has_tall_lanes {
+                (pitch - 3.0).clamp(MIN_LABELED_BAR_HEIGHT, 14.0)
+            } else {
+                (pitch * 0.55).max(2.0)
+            },
             thin: if has_tall_lanes { 4.0 } else { (pitch * 0.25).max(1.0) },
             bottom: header_height + pitch * lane_count as f32,
             footer_height,

@@ -20,6 +20,8 @@ use crate::wording::reword;
 const INITIAL_ASSUMED_DURATION: Span = Span::from_secs(8);
 /// The number of phases above which rounds are folded.
 const MAX_PHASES: usize = 9;
+/// The duration from which a phase is emphasized. Playback would otherwise hide where the time goes.
+pub const MIN_LONG_PHASE: Span = Span::SECOND;
 /// The width of the outcome relative to that of a phase.
 const OUTCOME_WIDTH: f32 = 2.0;
 
