@@ -242,8 +242,10 @@ test("the wheel over the timeline of a frame scrolls the article", SMOKE, () =>
     await app.page.waitForFunction((before) => window.scrollY > before, scrollY);
   }));
 
+/** On a phone, only an element without panels has the timeline. */
+const WITH_TIMELINE = '<mon-scope scenario="leader-dies" t="19470" show="stage,transport,timeline"></mon-scope>';
 const SLIDERS = [
-  { title: "the timeline", name: "Time", embed: '<mon-scope scenario="leader-dies" t="19470"></mon-scope>' },
+  { title: "the timeline", name: "Time", embed: WITH_TIMELINE },
   { title: "a figure's slider", name: /phase/i, embed: FIGURE },
 ];
 

@@ -17,7 +17,7 @@ const CONTROL_ROLES = ["button", "link", "tab", "slider", "checkbox"];
 async function partsOf({ page }) {
   const parts = [
     page.getByRole("button", { name: /^(Time controls|时间控制)$/ }),
-    page.locator(".lanes:visible"),
+    page.locator(".phase-bar:visible, .lanes:visible"),
     page.getByRole("tablist"),
   ];
   return Promise.all(parts.map(async (part) => (await part.count()) > 0));

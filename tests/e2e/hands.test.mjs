@@ -10,7 +10,7 @@ const withPage = harness();
 /** The page in the middle of an election: proposals and an ack are on their way. */
 async function at(page, ms = 19_450, query = "") {
   await page.open(`?scenario=leader-dies&seed=21&t=${ms}&autoplay=0${query}`);
-  await page.region.getByRole("slider", { name: "Timeline" }).waitFor();
+  await page.region.getByRole("group", { name: "Phases" }).waitFor();
   const { keyboard: keys, mouse } = page.page;
   const menu = (name) => page.region.getByRole("menu", { name });
   const item = (name) => page.region.getByRole("menuitem", { name, exact: true });

@@ -103,6 +103,10 @@ test("a phase has its name and duration where they fit, and always a tooltip and
     assert.deepEqual(await Promise.all(buttons.map((button) => button.getAttribute("title"))), names);
     const icons = await Promise.all(buttons.map((button) => button.locator("svg:visible").innerHTML()));
     assert.equal(new Set(icons).size, names.length);
+    for (const name of ["Detect", "Wait"]) {
+      assert.ok(await bar.getByRole("button", { name }).locator(".long:visible").evaluate(isLegible), name);
+    }
+    assert.equal(await page.region.getByRole("slider", { name: "Timeline" }).count(), 0, "its rows have no names");
     page.assertNoComplaints();
   }));
 
@@ -357,7 +361,7 @@ test("a section is played again and again", () =>
 for (const colorScheme of ["light", "dark"]) {
   test(`on a telephone the lanes lie under the thumb and take it along (${colorScheme})`, () =>
     withPage({ viewport: { width: 360, height: 740 }, hasTouch: true, colorScheme }, async (page) => {
-      const { strip, clock, box } = await at(page, 25_000, "", "Phases");
+      const { strip, clock, box } = await at(page, 25_000, "&show=stage,transport,timeline", "Phases");
       assert.ok(box.height >= 40 && box.y > 740 / 2, JSON.stringify(box));
       assert.equal(await page.overhang(), 0);
       await page.page.touchscreen.tap(box.x + box.width / 2, box.y + 1);

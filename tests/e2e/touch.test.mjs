@@ -67,6 +67,9 @@ test("a thumb kills the leader, takes that back, and travels on the strip", SMOK
     await (await page.tool("Undo")).tap();
     await page.expectMonitor("a", "leader");
 
+    // Only a wider screen has the lanes.
+    await page.page.setViewportSize({ width: 600, height: 960 });
+    await page.settle();
     const strip = page.region.getByRole("slider", { name: "Time" });
     const { x, y, width } = await strip.boundingBox();
     const clock = page.region.getByRole("status", { name: "Virtual time" });
