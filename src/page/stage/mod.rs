@@ -51,7 +51,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let PageHandle { run, ui } = page;
     let ring = &props.ring;
     let hovered_message = use_state(|| None::<u32>);
-    use_ring_appearance(ring, run, ui);
+    use_ring_appearance(ring, ui);
     use_moving_tooltip(ring, run, *hovered_message);
     let pointer = use_pointer_handler(run, ring, ui);
 
@@ -104,9 +104,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 
 /// Keeps the ring's highlights, language and colors up to date.
 #[hook]
-fn use_ring_appearance(ring: &Ring, run: &RunHandle, ui: &UiHandle) {
-    let mentioned_mon =
-        if ui.tab == CODE_TAB { ui.followed.map(|followed| followed.mon) } else { prose::step_monitor(run) };
+fn use_ring_appearance(ring: &Ring, ui: &UiHandle) {
+    let mentioned_mon = if ui.tab == CODE_TAB { ui.followed.map(|followed| followed.mon) } else { None };
     let highlights = Highlights { selected_mon: ui.selected, mentioned_mon, picked_mons: ui.picked_mons.clone() };
     use_effect({
         let ring = ring.clone();

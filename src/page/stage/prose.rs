@@ -1,10 +1,9 @@
 //! Renders notes and explanations with inline monitor icons, commands and glossary tooltips.
 
-use monscope_core::mon::MonId;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
 use monscope_core::text::glossary::Term;
-use monscope_view::stage::narration::{highlighted_monitor, icon_state};
+use monscope_view::stage::narration::icon_state;
 use monscope_view::stage::scene::Scene;
 use monscope_view::wording::note::{Piece, pieces};
 use web_sys::Element;
@@ -14,20 +13,8 @@ use super::svg::state_class;
 use crate::browser::host::scroll_into_view;
 use crate::browser::use_element;
 use crate::phrase;
-use crate::state::{PageHandle, RunHandle, use_page};
+use crate::state::{PageHandle, use_page};
 use crate::widgets::translatable;
-
-/// Returns the monitor to highlight for the story's current step.
-pub(crate) fn step_monitor(run: &RunHandle) -> Option<MonId> {
-    // Highlight nothing if there is a recording, because the note may describe only the recorded run.
-    let has_recording = run.is_recorded() || run.with_player(|player| player.scenario().has_real_run());
-    if !run.story().is_followed() || has_recording {
-        return None;
-    }
-
-    let scene = run.scene();
-    run.story().with_lesson(|lesson, player| highlighted_monitor(lesson, player, &scene))
-}
 
 /// Returns the scenario's note for the current time, if it applies to the run that is shown.
 pub(crate) fn current_note(page: &PageHandle) -> Option<String> {

@@ -11,7 +11,6 @@ use monscope_core::text::Lang;
 use super::scene::{ActionScene, Scene};
 use super::verdict::describe_past_action;
 use crate::phrase;
-use crate::wording::note::{Piece, pieces};
 
 impl Scene {
     /// Hides the parts of a scene that would reveal the answer to an open question. Past events stay visible.
@@ -29,17 +28,6 @@ impl Scene {
         // Clear the highlights, because they are computed from future events and would reveal the winner.
         self.focus = Focus { side: std::mem::take(&mut self.focus.side), ..Focus::default() };
     }
-}
-
-/// Returns the monitor to highlight: the first one mentioned in the note of the lesson's current screen.
-pub fn highlighted_monitor(lesson: &Lesson, player: &Player, scene: &Scene) -> Option<MonId> {
-    let note_index = lesson.screen(player)?.note?;
-    let note = player.scenario().notes.get(note_index)?;
-    let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
-    pieces(&note.text, &names).into_iter().find_map(|piece| match piece {
-        Piece::Mon(mon, _) => Some(mon),
-        _ => None,
-    })
 }
 
 /// Returns the state for the icon beside a monitor's name in a note. Returns `None` if the state differs between two

@@ -46,7 +46,7 @@ const EPOCH_PULSE_RADIUS_PX: f32 = 10.0;
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct Highlights {
     pub selected_mon: Option<MonId>,
-    /// The monitor that the current note or hovered link refers to.
+    /// The monitor that the Code tab follows, or that a hovered link refers to.
     pub mentioned_mon: Option<MonId>,
     /// The monitors picked for the active tool.
     pub picked_mons: Vec<MonId>,

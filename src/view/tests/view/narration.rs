@@ -3,7 +3,6 @@
 use std::fs;
 
 use monscope_core::input;
-use monscope_core::lesson::Lesson;
 use monscope_core::mon::{Kind, MonId, State, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -15,7 +14,7 @@ use monscope_view::panels::log;
 use monscope_view::panels::why::explain;
 use monscope_view::stage::display::StagePicture;
 use monscope_view::stage::layout::{Layout, StageViewport};
-use monscope_view::stage::narration::{highlighted_monitor, icon_state};
+use monscope_view::stage::narration::icon_state;
 use monscope_view::stage::scene::Scene;
 use monscope_view::stage::scene_of_player::gather;
 use monscope_view::stage::verdict::verdict;
@@ -153,18 +152,6 @@ fn a_question_shows_votes_and_messages_but_no_timers() {
     // "When will mon.a call an election?"
     let (_, labels) = at_question(lesson("04-the-waiting-room"), 5_000, Lang::En);
     assert!(!labels.contains("needed"), "{labels}");
-}
-
-#[test]
-fn a_highlight_ends_with_the_step_of_its_note() {
-    let highlighted = |ms| {
-        let mut player = Player::new(lesson("02-count-the-seats"));
-        let mut lesson = Lesson::new(player.scenario());
-        lesson.skip_to(&mut player, Time::from_ms(ms));
-        player.seek(Time::from_ms(ms));
-        highlighted_monitor(&lesson, &player, &gather(&player))
-    };
-    assert_eq!([highlighted(76_000), highlighted(80_000)], [Some(MonId(4)), None]);
 }
 
 #[test]
