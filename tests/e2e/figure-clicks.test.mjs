@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { POLICY } from "./server.mjs";
+import { recordTransitions } from "./transitions.mjs";
 import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
@@ -47,8 +48,10 @@ test("a click applies the first possible action, and plays to its conclusion", S
     assert.equal(await figure.getByRole("group", { name: "Actions" }).count(), 0);
     assert.equal(await tooltip("a"), "Kill mon.a");
 
+    const transitions = await recordTransitions(page);
     await monitor("a").click();
     await stopped();
+    assert.deepEqual((await transitions()).filter((name) => !name.endsWith("epoch")), ["0 crash", "1 crown"]);
     assert.match(await caption(), /mon\.b is leading/);
     assert.equal(await tooltip("a"), "Restart mon.a");
 

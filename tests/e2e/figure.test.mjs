@@ -182,8 +182,6 @@ test("autoplay rests on a note, loops between from and to, and requests no frame
     await figure.evaluate((element) => (element.style.marginTop = "300vh"));
     await page.settle();
     const hiddenAt = await now();
-    // The pulse that marks the last change of state takes up to 600 ms to fade.
-    await page.advance(1_000);
     await page.page.evaluate(() => {
       window.requested = 0;
       const request = requestAnimationFrame;

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { recordTransitions } from "./transitions.mjs";
 import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
@@ -49,6 +50,28 @@ for (const [reducedMotion, count] of /** @type {const} */ ([["no-preference", 5]
       await page.button(/^Heal/).waitFor();
     }));
 }
+
+test("a crash, a new epoch and a victory are animated, but not after a seek or with less motion", SMOKE, () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?scenario=leader-dies&t=11000&autoplay=0");
+    const transitions = await recordTransitions(page);
+    await page.seek(25_000);
+    await page.seek(11_000);
+    assert.deepEqual(await transitions(), []);
+
+    await page.button("Kill").click();
+    await page.monitor("a").click();
+    assert.deepEqual(await transitions(), ["0 crash"]);
+    await page.button("Play").click();
+    await page.expectVerdict("mon.b leads");
+    assert.deepEqual(await transitions(), ["1 epoch", "1 crown", "1 epoch"]);
+
+    await page.page.emulateMedia({ reducedMotion: "reduce" });
+    await page.monitor("b").click();
+    await page.expectMonitor("b", "down");
+    assert.deepEqual(await transitions(), []);
+    page.assertNoComplaints();
+  }));
 
 /** Counts the animation frames and timers that the page's scripts have run. */
 function countCallbacks() {

@@ -31,10 +31,6 @@ class RemotePainter {
     worker.postMessage([this.#id, "dress", ...dress]);
   }
 
-  pulse(...pulse) {
-    worker.postMessage([this.#id, "pulse", ...pulse]);
-  }
-
   paint(numbers, words) {
     worker.postMessage([this.#id, "paint", numbers, words]);
   }

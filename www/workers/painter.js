@@ -22,9 +22,6 @@ export class Painter {
   #paths = new Map();
   #waiting = [];
   #timer;
-  #pulses = [];
-  /** The latest whole picture. */
-  #latest;
 
   #isFrugal;
 
@@ -38,31 +35,20 @@ export class Painter {
     [this.#colours, this.#family] = [colours, family];
   }
 
-  /** A ring goes out from a disc, in `length` milliseconds. */
-  pulse(x, y, radius, colour, length) {
-    this.#pulses.push({ x, y, radius, colour, length, from: performance.now() });
-  }
-
   /** Paints it soon. Where painting takes longer than a frame, only the latest whole picture counts. */
   paint(numbers, words) {
-    if (numbers[3] <= 0 && numbers[4] >= numbers[0]) {
-      this.#waiting = [];
-      this.#latest = [numbers, words];
-    }
+    if (numbers[3] <= 0 && numbers[4] >= numbers[0]) this.#waiting = [];
     this.#waiting.push([numbers, words]);
     this.#timer ??= setTimeout(() => this.#catchUp(), this.#isFrugal ? FRUGAL_MS : 0);
   }
 
   end() {
     clearTimeout(this.#timer);
-    this.#pulses = [];
   }
 
   #catchUp() {
     this.#timer = undefined;
     for (const list of this.#waiting.splice(0)) this.draw(...list);
-    // Time may stand still, and they go on.
-    if (this.#pulses.length > 0) requestAnimationFrame(() => this.#timer ?? this.paint(...this.#latest));
   }
 
   draw(numbers, words) {
@@ -83,7 +69,6 @@ export class Painter {
       c.clip();
     }
     c.clearRect(from, 0, to - from, height);
-    this.#pulse();
     const rest = words.split("\n").values();
     for (let at = HEAD; at < numbers.length; ) {
       const shape = numbers.subarray(at, at + SHAPE);
@@ -115,21 +100,6 @@ export class Painter {
     if (!isPart) return;
     c.restore();
     this.#font = font;
-  }
-
-  #pulse() {
-    const [c, now] = [this.#context, performance.now()];
-    this.#pulses = this.#pulses.filter(({ from, length }) => now < from + length);
-    for (const { x, y, radius, colour, length, from } of this.#pulses) {
-      const left = (1 - Math.max(0, now - from) / length) ** 2;
-      c.lineWidth = 2;
-      c.globalAlpha = 0.7 * left;
-      c.strokeStyle = this.#colours[colour];
-      c.setLineDash([]);
-      c.beginPath();
-      c.arc(x, y, radius * (1 + (1 - left) / 3), 0, TAU);
-      c.stroke();
-    }
   }
 
   #paint([fills, strokes], path) {

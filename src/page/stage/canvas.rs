@@ -3,7 +3,7 @@
 use js_sys::{Array, Float32Array};
 use monscope_view::draw::canvas::Commands;
 use monscope_view::draw::text_width::{SAMPLE, text_width};
-use monscope_view::draw::{HUES, Palette, Point, Shape};
+use monscope_view::draw::{HUES, Palette, Shape};
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement, window};
 
@@ -24,9 +24,6 @@ extern "C" {
     /// Like `paint`, but synchronous. Available only for a painter on the main thread.
     #[wasm_bindgen(method)]
     fn draw(this: &Painter, numbers: Float32Array, text: &str);
-
-    #[wasm_bindgen(method)]
-    fn pulse(this: &Painter, x: f32, y: f32, radius: f32, color: u32, duration_ms: u32);
 
     #[wasm_bindgen(method)]
     fn end(this: &Painter);
@@ -73,12 +70,6 @@ impl Canvas {
         commands.add(shapes);
         let numbers = Float32Array::from(&commands.numbers[..]);
         self.painter.paint(numbers, &commands.strings);
-    }
-
-    /// Starts an expanding circle at the next repaint, to draw attention to a change.
-    pub(crate) fn pulse(&self, (x, y): Point, radius: f32, color_name: &str, duration_ms: u32) {
-        let color_index = HUES.iter().position(|name| *name == color_name).unwrap_or_default();
-        self.painter.pulse(x, y, radius, color_index as u32, duration_ms);
     }
 }
 

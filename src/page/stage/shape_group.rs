@@ -32,6 +32,11 @@ impl ShapeGroup {
         Some(Self { group, shapes })
     }
 
+    /// Returns the element of the shape at `index`.
+    pub(crate) fn element(&self, index: usize) -> Option<Element> {
+        self.group.children().item(index as u32)
+    }
+
     /// Updates the group to contain exactly `shapes`.
     pub(crate) fn update(&mut self, shapes: Vec<Shape>) {
         let children = self.group.children();

@@ -17,7 +17,7 @@ use super::regions::{group_outlines, quorum_regions};
 use super::scene::{MonScene, Scene};
 use crate::draw::svg::tenths;
 use crate::draw::vector::vector_length;
-use crate::draw::{Anchor, Pen, Point, Shape, TextStyle, glyph};
+use crate::draw::{Anchor, Form, Pen, Point, Shape, TextStyle, glyph};
 use crate::phrase;
 
 /// The static shapes of the cluster view, grouped into layers from back to front.
@@ -61,6 +61,19 @@ pub struct DrawnMonitor {
     pub label_shapes: Vec<Shape>,
 }
 
+impl DrawnMonitor {
+    /// Returns the index of the crown in `shapes`.
+    pub fn crown_index(&self) -> Option<usize> {
+        self.shapes.iter().position(|shape| shape.form == Form::Path(glyph::CROWN.into()))
+    }
+
+    /// Returns the index of the epoch badge's background in `label_shapes`.
+    pub fn epoch_badge_index(&self) -> Option<usize> {
+        let badge = self.label.epoch_badge()?;
+        if badge.line.is_empty() { None } else { Some(0) }
+    }
+}
+
 /// The style of a monitor's circle: solid for the leader, tinted for a peon, hollow while electing, dotted while
 /// probing, and dashed when down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,7 +111,7 @@ impl MonitorStyle {
     }
 
     /// Returns the colors of the outline, the rank numeral and the fill.
-    pub const fn hues(self) -> [&'static str; 3] {
+    pub(crate) const fn hues(self) -> [&'static str; 3] {
         match self {
             Self::Leader => ["leader", "on-leader", "leader-soft"],
             Self::Peon => ["peon", "peon-ink", "peon-soft"],

@@ -32,4 +32,5 @@ pub mod scene;
 pub mod scene_of_player;
 mod sites;
 pub mod symbols;
+pub mod transitions;
 pub mod verdict;

@@ -2,6 +2,7 @@
 //!
 //! The content changes with every event, so it is updated directly. yew manages only the outer element.
 
+mod animation;
 mod links;
 mod monitor;
 
@@ -16,13 +17,14 @@ use monscope_view::draw::svg::tenths;
 use monscope_view::export::image::{OVERLAYS_FROM, overlay_of_story, overlays};
 use monscope_view::figure::layout::figure_layout;
 use monscope_view::stage::annotations::MemberAnnotation;
-use monscope_view::stage::display::{DrawnMonitor, MonitorStyle, StagePicture};
+use monscope_view::stage::display::{DrawnMonitor, StagePicture};
 use monscope_view::stage::in_motion::{FlyingMessage, MovingParts};
 use monscope_view::stage::layout::{Layout, Rect, StageViewport};
 use monscope_view::stage::overlay::MonitorOverlay;
 use monscope_view::stage::partition::PartitionControls;
 use monscope_view::stage::reveal::reveal_highlights;
 use monscope_view::stage::scene::Scene;
+use monscope_view::stage::transitions::TransitionTracker;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 use yew::Callback;
@@ -34,14 +36,6 @@ use crate::phrase;
 use crate::state::{RunHandle, Subscription, UpdateRate};
 use links::LinkLayer;
 use monitor::{ClickAction, MonitorElement, MonitorFlags};
-
-/// The duration of the pulse around a monitor that becomes the leader.
-const LEADER_PULSE_MS: u32 = 320;
-/// The duration of the pulse around a monitor that enters any other state.
-const STATE_PULSE_MS: u32 = 240;
-/// The duration of the pulse around an epoch that has changed.
-const EPOCH_PULSE_MS: u32 = 600;
-const EPOCH_PULSE_RADIUS_PX: f32 = 10.0;
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct Highlights {
@@ -103,6 +97,7 @@ struct DrawState {
     /// The concepts that were hidden when the SVG layers were last drawn, and the run's load count then.
     drawn_hidden: (ConceptSet, u32),
     monitors: Vec<(MonId, MonitorElement)>,
+    transitions: TransitionTracker,
     partition_controls: Option<PartitionControls>,
     on_partition_change: Callback<Option<PartitionControls>>,
 }
@@ -147,6 +142,7 @@ impl Ring {
             drawn_version: None,
             drawn_hidden: (ConceptSet::EMPTY, 0),
             monitors: Vec::new(),
+            transitions: TransitionTracker::default(),
             partition_controls: None,
             on_partition_change: Callback::noop(),
         };
@@ -359,7 +355,8 @@ impl RingInner {
         // During a story, links are not announced as buttons, to shorten screen reader navigation. They stay clickable.
         let has_link_buttons = click_action == ClickAction::OpenMenu && !self.run.story().is_followed();
         link_layer.update(picture.links, if has_link_buttons { "button" } else { "img" });
-        state.update_monitors(picture.monitors, scene, &self.monitor_layer, &click_action);
+        state.update_monitors(picture.monitors, &self.monitor_layer, &click_action);
+        state.animate_transitions(scene, &layout, self.run.revision().seeks);
         self.highlight_new_details(state, &mut link_layer, scene, &layout);
     }
 
@@ -514,13 +511,7 @@ impl DrawState {
         }
     }
 
-    fn update_monitors(
-        &mut self,
-        views: Vec<DrawnMonitor>,
-        scene: &Scene,
-        monitor_layer: &Element,
-        click_action: &ClickAction,
-    ) {
+    fn update_monitors(&mut self, views: Vec<DrawnMonitor>, monitor_layer: &Element, click_action: &ClickAction) {
         let exists = |id: &MonId| views.iter().any(|view| view.id == *id);
         self.monitors.retain(|(id, monitor)| {
             let is_kept = exists(id);
@@ -535,7 +526,6 @@ impl DrawState {
         let tab_stop_mon = self.highlights.selected_mon.filter(exists).or(first_mon);
         for view in views {
             let id = view.id;
-            let epoch = scene.mon(id).and_then(|mon| mon.epoch);
             let flags = MonitorFlags {
                 is_selected: self.highlights.selected_mon == Some(id),
                 is_mentioned: self.highlights.mentioned_mon == Some(id),
@@ -546,33 +536,32 @@ impl DrawState {
                     None => click_action.clone(),
                 },
             };
-            self.update_monitor(view, epoch, flags, monitor_layer);
+            self.update_monitor(view, flags, monitor_layer);
         }
     }
 
-    /// Creates or updates a monitor's element. A change of its state or epoch starts a pulse on the canvas.
-    fn update_monitor(&mut self, view: DrawnMonitor, epoch: Option<u32>, flags: MonitorFlags, monitor_layer: &Element) {
+    /// Creates or updates a monitor's element.
+    fn update_monitor(&mut self, view: DrawnMonitor, flags: MonitorFlags, monitor_layer: &Element) {
         let id = view.id;
         let Some((_, monitor)) = self.monitors.iter_mut().find(|(other_id, _)| *other_id == id) else {
             if let Some(mut monitor) = MonitorElement::new(monitor_layer, id) {
-                monitor.update(view, epoch, flags);
+                monitor.update(view, flags);
                 self.monitors.push((id, monitor));
             }
             return;
         };
 
-        if monitor.has_state_changed(&view) && !prefers_reduced_motion() {
-            let [outline_color, ..] = view.style.hues();
-            let duration_ms = if view.style == MonitorStyle::Leader { LEADER_PULSE_MS } else { STATE_PULSE_MS };
-            self.canvas.pulse(view.at, view.r, outline_color, duration_ms);
-            self.painted_frame = None;
+        monitor.update(view, flags);
+    }
+
+    /// Animates what has changed since the last drawing. The monitors must be up to date.
+    fn animate_transitions(&mut self, scene: &Scene, layout: &Layout, seek_count: u32) {
+        for (id, transition) in self.transitions.update(scene, seek_count) {
+            if !prefers_reduced_motion()
+                && let Some((_, monitor)) = self.monitors.iter().find(|(other_id, _)| *other_id == id)
+            {
+                monitor.animate(transition, layout);
+            }
         }
-        if let Some((badge_position, color)) = monitor.epoch_change_marker(&view, epoch)
-            && !prefers_reduced_motion()
-        {
-            self.canvas.pulse(badge_position, EPOCH_PULSE_RADIUS_PX, color, EPOCH_PULSE_MS);
-            self.painted_frame = None;
-        }
-        monitor.update(view, epoch, flags);
     }
 }

@@ -4,9 +4,12 @@ use monscope_core::mon::MonId;
 use monscope_view::draw::Point;
 use monscope_view::draw::svg::tenths;
 use monscope_view::stage::display::DrawnMonitor;
+use monscope_view::stage::layout::Layout;
+use monscope_view::stage::transitions::Transition;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
+use super::animation;
 use crate::stage::shape_group::{ShapeGroup, append_svg, set_attr};
 
 #[derive(Clone, PartialEq, Eq)]
@@ -30,12 +33,13 @@ pub(super) enum ClickAction {
 
 pub(super) struct MonitorElement {
     last_rendered: Option<(DrawnMonitor, MonitorFlags)>,
-    epoch: Option<u32>,
     pub(super) element: Element,
     button: Element,
     /// The hit area and the selection halo.
     outer_circles: [Element; 2],
     body: ShapeGroup,
+    /// Invisible except during a crash. It is not part of `body`, whose elements a resize would replace.
+    crash_flash: Element,
     label: ShapeGroup,
     /// The hit area of the vote boxes.
     vote_boxes: Element,
@@ -50,39 +54,37 @@ impl MonitorElement {
         set_attr(&button, "role", "button");
         let outer_circles = [append_svg(&button, "circle", "grip")?, append_svg(&button, "circle", "halo-ring")?];
         let body = ShapeGroup::new(&button)?;
+        let crash_flash = append_svg(&element, "circle", "crash-flash")?;
 
         let label_group = append_svg(&element, "g", "")?;
         set_attr(&label_group, "aria-hidden", "true");
 
         Some(Self {
             last_rendered: None,
-            epoch: None,
             element,
             button,
             outer_circles,
             body,
+            crash_flash,
             label: ShapeGroup::new(&label_group)?,
             vote_boxes: append_svg(&label_group, "rect", "grip vote-boxes")?,
         })
     }
 
-    /// Whether `view` has a different state from the one last rendered.
-    pub(super) fn has_state_changed(&self, view: &DrawnMonitor) -> bool {
-        let previous = self.last_rendered.as_ref();
-        previous.is_some_and(|(old_view, _)| old_view.style != view.style)
-    }
-
-    /// If the epoch has changed, returns the position of the number in the epoch badge, and the badge's color.
-    pub(super) fn epoch_change_marker(&self, view: &DrawnMonitor, epoch: Option<u32>) -> Option<(Point, &'static str)> {
-        let (old_view, _) = self.last_rendered.as_ref()?;
-        if self.epoch == epoch || !has_epoch_badge(old_view) || !has_epoch_badge(view) {
-            return None;
+    /// Animates a transition to the state that was rendered last.
+    pub(super) fn animate(&self, transition: Transition, layout: &Layout) -> Option<()> {
+        let (view, _) = self.last_rendered.as_ref()?;
+        match transition {
+            Transition::Crash => animation::flash(&self.crash_flash),
+            Transition::NewEpoch => animation::swell(&self.label.element(view.epoch_badge_index()?)?),
+            Transition::Victory { predecessor } => {
+                let (x, y) = view.at;
+                let origin = predecessor.and_then(|mon| layout.spot(mon));
+                let offset = origin.map_or(animation::CROWN_DROP_OFFSET, |origin| (origin.x - x, origin.y - y));
+                animation::move_crown(&self.body.element(view.crown_index()?)?, offset);
+            }
         }
-
-        let background = view.label_shapes.first()?;
-        let [left, top, width, height] = *background.at.first()?;
-        let right_end_center = (left + width - height / 2.0, top + height / 2.0);
-        Some((right_end_center, background.pen.fill))
+        Some(())
     }
 
     /// Sets the CSS offset from which the monitor slides to its new position `to`.
@@ -94,8 +96,7 @@ impl MonitorElement {
         let _ = self.element.unchecked_ref::<HtmlElement>().style().set_property("--slide-from", &offset);
     }
 
-    pub(super) fn update(&mut self, view: DrawnMonitor, epoch: Option<u32>, flags: MonitorFlags) {
-        self.epoch = epoch;
+    pub(super) fn update(&mut self, view: DrawnMonitor, flags: MonitorFlags) {
         let previous = self.last_rendered.as_ref();
         if previous.is_some_and(|(old_view, old_flags)| *old_view == view && *old_flags == flags) {
             return;
@@ -123,7 +124,7 @@ impl MonitorElement {
     fn place_outer_circles(&self, view: &DrawnMonitor) {
         let (x, y) = view.at;
         let radius = view.r + halo_gap(view.r);
-        for circle in &self.outer_circles {
+        for circle in self.outer_circles.iter().chain([&self.crash_flash]) {
             for (name, value) in [("cx", x), ("cy", y), ("r", radius)] {
                 set_attr(circle, name, &tenths(value));
             }
@@ -180,10 +181,6 @@ impl MonitorElement {
             title.set_text_content(label);
         }
     }
-}
-
-fn has_epoch_badge(view: &DrawnMonitor) -> bool {
-    view.label.lines.iter().skip(1).any(|line| line.name && !line.line.is_empty())
 }
 
 /// Returns the gap between a monitor and its halo, which lies outside the timer arc and inside the labels.

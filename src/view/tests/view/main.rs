@@ -34,6 +34,7 @@ mod stopped_runs;
 mod story_verdicts;
 mod timeline;
 mod timeline_scale;
+mod transitions;
 mod unknown;
 mod what_if;
 mod why;
