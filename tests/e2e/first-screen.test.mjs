@@ -248,6 +248,13 @@ const measureCircles = (circles) =>
     return { x: x + width / 2, y: y + width / 2, r: width / 2, fill: getComputedStyle(circle).fill };
   });
 
+/** Returns the intervals of the running lease pulses, and the number of their paths. It runs in the page. */
+const leasePulses = (root) => {
+  const animated = [...root.querySelectorAll(".lease-pulse")].filter((pulse) => pulse.getAnimations().length > 0);
+  const intervals = new Set(animated.map((pulse) => pulse.getAnimations()[0].effect.getTiming().duration));
+  return { intervals: [...intervals], paths: animated.reduce((sum, pulse) => sum + (pulse.childElementCount || 1), 0) };
+};
+
 for (const [width, height] of sample([[1366, 657], [1280, 860], [1920, 970], [360, 640], [390, 844]], 3)) {
   test(`the preview has the monitors in their places, and no outline of the hidden parts (${width} px)`, () =>
     withPage({ viewport: { width, height }, hasTouch: width < 600 }, async (page) => {
@@ -257,9 +264,12 @@ for (const [width, height] of sample([[1366, 657], [1280, 860], [1920, 970], [36
       await discs.first().waitFor();
       const previewed = await discs.evaluateAll(measureCircles);
       assert.equal(await page.page.locator(".until :is(.time, aside):visible").count(), 0);
+      const previewedPulses = await page.page.locator(".until").evaluate(leasePulses);
+      assert.deepEqual(previewedPulses, { intervals: [3_000], paths: 4 });
 
       await (await wasmRequest).continue();
       await page.ready();
+      assert.deepEqual(await page.region.evaluate(leasePulses), previewedPulses);
       await page.settle();
       const drawn = await page.page.locator(".disc-button g circle").evaluateAll(measureCircles);
       assert.equal(previewed.length, drawn.length);

@@ -110,3 +110,26 @@ for (const [state, search, enter] of IDLE_STATES) {
       page.assertNoComplaints();
     }));
 }
+
+test("on the first screen, the leases pulse without frames or timers, and only while it is paused", SMOKE, () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.page.addInitScript(countCallbacks);
+    await page.open();
+    const isPulsing = () => page.region.locator(".lease-pulse").evaluate((pulse) => pulse.getAnimations().length > 0);
+    const callbacks = () => page.page.evaluate(() => Reflect.get(window, "callbacks"));
+    await page.advance(2_000);
+    const before = await callbacks();
+    await page.advance(4_000);
+    assert.deepEqual([await isPulsing(), await callbacks()], [true, before]);
+
+    await page.page.emulateMedia({ reducedMotion: "reduce" });
+    assert.equal(await isPulsing(), false, "with reduced motion");
+    await page.page.emulateMedia({ reducedMotion: "no-preference" });
+
+    await page.button("Continue").click();
+    assert.equal(await isPulsing(), false, "during playback");
+    await page.until(isPulsing, "the story has paused at its second step");
+    await page.button("Kill").click();
+    await page.monitor("a").click();
+    assert.equal(await isPulsing(), false, "after a fault");
+  }));

@@ -12,7 +12,7 @@ const SIMULATOR = /\.wasm$|\/(monscope-page|cluster|apart)\.js$/;
 const withPage = harness();
 
 for (const { name, path, isAnimated } of [
-  // Nothing moves on the first screen.
+  // The first screen has no film.
   { name: "the page", path: "/docs/monscope/", isAnimated: false },
   { name: "a link", path: "/docs/monscope/?scenario=leader-dies", isAnimated: true },
   { name: "an embed", path: "/fixtures/moving.html", isAnimated: true },

@@ -49,7 +49,7 @@ function drawLink(from, to) {
 }
 
 /**
- * Draws the arrow from a peon to its leader.
+ * Draws the arrow from a peon to its leader, and the lease that pulses in the other direction.
  * @param {Circle} peon
  * @param {Circle} leader
  */
@@ -58,7 +58,8 @@ function drawArrow(peon, leader) {
   const tip = Math.hypot(leader.x - peon.x, leader.y - peon.y) - leader.r - 3;
   return `<g transform="translate(${peon.x} ${peon.y}) rotate(${degrees})">
     <path d="M0 0H${tip - 7}" stroke="var(--peon)" stroke-width="4" opacity=".26"/>
-    <path d="M${tip} 0l-7-4.5v9Z" fill="var(--peon)" opacity=".9"/></g>`;
+    <path d="M${tip} 0l-7-4.5v9Z" fill="var(--peon)" opacity=".9"/>
+    <path class="lease-pulse" d="M${tip - 8} 0H${peon.r + 11}" pathLength="1"/></g>`;
 }
 
 /**

@@ -23,7 +23,7 @@ use super::browser::host::{focus, focus_without_scrolling};
 use super::browser::keys::plain_key;
 use super::browser::{has_coarse_pointer, local_position};
 use super::state::{
-    CODE_TAB, Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, View, use_page, use_run,
+    CODE_TAB, Change, FirstScreen, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, View, use_page, use_run,
 };
 use super::widgets::{Tooltip, is_repeated_click, position_popup};
 use partition::PartitionButtons;
@@ -106,7 +106,12 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 #[hook]
 fn use_ring_appearance(ring: &Ring, ui: &UiHandle) {
     let mentioned_mon = if ui.tab == CODE_TAB { ui.followed.map(|followed| followed.mon) } else { None };
-    let highlights = Highlights { selected_mon: ui.selected, mentioned_mon, picked_mons: ui.picked_mons.clone() };
+    let highlights = Highlights {
+        selected_mon: ui.selected,
+        mentioned_mon,
+        picked_mons: ui.picked_mons.clone(),
+        repeats_pulses: ui.first_screen == FirstScreen::Reduced && ui.view == View::Run,
+    };
     use_effect({
         let ring = ring.clone();
         let lang = ui.lang;

@@ -1,7 +1,7 @@
 //! Draws a pulse for each lease that a peon accepts. The message itself is in flight too briefly to be seen.
 
 use monscope_core::mon::paxos::Phase;
-use monscope_core::mon::{Branch, Kind, MonId, Span, Time};
+use monscope_core::mon::{Branch, Kind, MonId, Span, State, Time, Timer};
 use monscope_core::player::Player;
 use monscope_core::scenario::Concept;
 use monscope_core::sim::EventKind;
@@ -73,8 +73,7 @@ pub(crate) fn lease_pulses(
     let shown_renewals = if scene.hides(Concept::Leases) { &[] } else { &scene.annotations.renewals[..] };
     let renewals = shown_renewals.iter().filter(move |renewal| now.since(renewal.at) < PULSE_DURATION);
     renewals.filter_map(move |renewal| {
-        let (from, to) =
-            layout.path_between(renewal.leader, renewal.peon, 0.0, layout.arc() - layout.monitor_radius + 4.0)?;
+        let (from, to) = pulse_path(layout, renewal.leader, renewal.peon)?;
 
         // Label the same link in every renewal, whichever lease arrives first.
         let leader = scene.mon(renewal.leader)?;
@@ -90,6 +89,31 @@ pub(crate) fn lease_pulses(
             progress: if reduced_motion { 0.0 } else { elapsed_fraction },
         })
     })
+}
+
+fn pulse_path(layout: &Layout, leader: MonId, peon: MonId) -> Option<(Point, Point)> {
+    layout.path_between(leader, peon, 0.0, layout.arc() - layout.monitor_radius + 4.0)
+}
+
+/// The pulses that the paused first screen repeats. A style sheet animates them, so that the page needs no frames.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RepeatingPulses {
+    /// The path from the leader to each of its peons.
+    pub paths: Vec<(Point, Point)>,
+    /// The time between two lease renewals.
+    pub interval: Span,
+}
+
+impl RepeatingPulses {
+    /// Returns `None` unless a leader has a working quorum, and is waiting to renew its leases.
+    pub fn new(scene: &Scene, layout: &Layout) -> Option<Self> {
+        let leader = scene.mon(scene.leader?)?;
+        let renewal_timer = leader.timer.filter(|timer| timer.timer == Timer::LeaseRenew)?;
+
+        let peons = scene.monitors.iter().filter(|mon| mon.state == Some(State::Peon) && mon.leader == leader.rank);
+        let paths = peons.filter_map(|peon| pulse_path(layout, leader.id, peon.id)).collect();
+        Some(Self { paths, interval: renewal_timer.length })
+    }
 }
 
 fn lease_label((x, y): Point, opacity: f32) -> Shape {

@@ -13,7 +13,7 @@ pub mod label;
 mod label_drawing;
 mod label_status;
 pub mod layout;
-pub(crate) mod lease_pulse;
+pub mod lease_pulse;
 pub(crate) mod legend;
 mod links;
 pub mod menu;

@@ -1,9 +1,11 @@
 //! The SVG elements of the links between monitors.
 
-use monscope_view::draw::Shape;
 use monscope_view::draw::svg::tenths;
+use monscope_view::draw::{Point, Shape};
 use monscope_view::stage::display::Link;
-use web_sys::Element;
+use monscope_view::stage::lease_pulse::RepeatingPulses;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 
 use crate::stage::shape_group::{ShapeGroup, append_svg, set_attr};
 
@@ -16,6 +18,9 @@ pub(super) struct LinkLayer {
     pub(super) arrows: ShapeGroup,
     /// The glow behind the details that have just appeared.
     highlights: Option<Element>,
+    /// The animated group of the lease pulses. It outlasts its paths, so that a resize does not restart the animation.
+    pulse_group: Element,
+    pulses: Option<RepeatingPulses>,
 }
 
 /// The visible shapes of a link, and a wider invisible line that receives clicks.
@@ -36,7 +41,37 @@ impl LinkLayer {
         let arrows = append_svg(&element, "g", "follows")?;
         set_attr(&arrows, "pointer-events", "none");
         let arrows = ShapeGroup::new(&arrows)?;
-        Some(Self { background, links: Vec::new(), link_group, arrows, highlights: None, element })
+        let pulse_group = append_svg(&element, "g", "lease-pulse")?;
+        Some(Self {
+            background,
+            links: Vec::new(),
+            link_group,
+            arrows,
+            highlights: None,
+            pulse_group,
+            pulses: None,
+            element,
+        })
+    }
+
+    pub(super) fn set_pulses(&mut self, pulses: Option<RepeatingPulses>) {
+        if self.pulses == pulses {
+            return;
+        }
+
+        self.pulse_group.set_text_content(None);
+        if let Some(RepeatingPulses { paths, interval }) = &pulses {
+            // The cast is safe, because SVG elements have the same `style` property as HTML elements.
+            let style = self.pulse_group.unchecked_ref::<HtmlElement>().style();
+            let _ = style.set_property("animation-duration", &format!("{}ms", interval.as_micros() / 1_000));
+
+            for (from, to) in paths {
+                let Some(line) = append_svg(&self.pulse_group, "line", "") else { continue };
+                set_attr(&line, "pathLength", "1");
+                place_line(&line, *from, *to);
+            }
+        }
+        self.pulses = pulses;
     }
 
     /// Replaces the highlights. They get a new element, which starts the animation that fades them.
@@ -94,14 +129,15 @@ impl LinkElement {
         let endpoints = [link.a.0.to_string(), link.b.0.to_string()].join(" ");
         set_attr(&self.element, "data-link", &endpoints);
         set_attr(&self.element, "aria-label", &link.name);
-
-        let (x1, y1) = link.from;
-        let (x2, y2) = link.to;
-        for (name, value) in [("x1", x1), ("y1", y1), ("x2", x2), ("y2", y2)] {
-            set_attr(&self.hit_area, name, &tenths(value));
-        }
+        place_line(&self.hit_area, link.from, link.to);
 
         self.shapes.update(link.shapes.clone());
         self.rendered_link = Some(link);
+    }
+}
+
+fn place_line(line: &Element, (x1, y1): Point, (x2, y2): Point) {
+    for (name, value) in [("x1", x1), ("y1", y1), ("x2", x2), ("y2", y2)] {
+        set_attr(line, name, &tenths(value));
     }
 }

@@ -20,6 +20,7 @@ use monscope_view::stage::annotations::MemberAnnotation;
 use monscope_view::stage::display::{DrawnMonitor, StagePicture};
 use monscope_view::stage::in_motion::{FlyingMessage, MovingParts};
 use monscope_view::stage::layout::{Layout, Rect, StageViewport};
+use monscope_view::stage::lease_pulse::RepeatingPulses;
 use monscope_view::stage::overlay::MonitorOverlay;
 use monscope_view::stage::partition::PartitionControls;
 use monscope_view::stage::reveal::reveal_highlights;
@@ -44,6 +45,8 @@ pub(crate) struct Highlights {
     pub mentioned_mon: Option<MonId>,
     /// The monitors picked for the active tool.
     pub picked_mons: Vec<MonId>,
+    /// Whether the leases keep pulsing while the run is paused.
+    pub repeats_pulses: bool,
 }
 
 /// A shared handle to the drawing of a cluster, whose monitors are arranged in a ring.
@@ -352,6 +355,8 @@ impl RingInner {
         state.resize_layers([&self.monitor_layer, &link_layer.element], &layout);
         link_layer.background.update(picture.back);
         link_layer.arrows.update(picture.follows);
+        let repeats_pulses = state.highlights.repeats_pulses && !self.run.is_playing();
+        link_layer.set_pulses(if repeats_pulses { RepeatingPulses::new(scene, &layout) } else { None });
         // During a story, links are not announced as buttons, to shorten screen reader navigation. They stay clickable.
         let has_link_buttons = click_action == ClickAction::OpenMenu && !self.run.story().is_followed();
         link_layer.update(picture.links, if has_link_buttons { "button" } else { "img" });

@@ -12,6 +12,7 @@ use monscope_view::stage::display::StagePicture;
 use monscope_view::stage::in_motion::MovingParts;
 use monscope_view::stage::label::{Detail, LabelContext, extent};
 use monscope_view::stage::layout::{Layout, Rect, StageViewport};
+use monscope_view::stage::lease_pulse::RepeatingPulses;
 use monscope_view::stage::partition::PartitionControls;
 use monscope_view::stage::scene::Scene;
 use monscope_view::stage::scene_of_player::gather;
@@ -291,6 +292,20 @@ fn a_pulse_reaches_only_the_peons_that_receive_the_lease() {
         };
         assert_eq!(pulses(&scene, scene.now, false).iter().map(receiver).collect::<String>(), expected, "{fault}");
         assert_eq!(shows(&scene, "lease"), !expected.is_empty());
+    }
+}
+
+#[test]
+fn pulses_repeat_at_the_renewal_interval_and_only_in_a_working_quorum() {
+    let pulses_of = |lines: &str| {
+        let scene = gather(&player(&format!("monitors 5\n{lines}"), 40_000));
+        let pulses = RepeatingPulses::new(&scene, &layout(&scene, LAPTOP))?;
+        Some((pulses.paths.len(), pulses.interval.as_micros() / 1_000))
+    };
+    assert_eq!(pulses_of(""), Some((4, 3_000)));
+    assert_eq!(pulses_of("option mon_lease_renew_interval_factor 0.4\nat 1s kill e"), Some((3, 2_000)));
+    for fault in ["kill a", "pause a", "cut a - b"] {
+        assert_eq!(pulses_of(&format!("at 39s {fault}")), None, "{fault}");
     }
 }
 
