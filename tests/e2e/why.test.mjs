@@ -336,6 +336,12 @@ test("the sequence diagram follows the clock, seeks, expands and is exported", (
     await row(/ack 5 from mon\.d to mon\.b; 3 of 5 votes/).click();
     await current(/ack 5 from mon\.d/).waitFor();
     await clock(page).getByText("19.400").waitFor();
+    const veil = await page.region.locator(".sequence-future rect").boundingBox();
+    const isFaint = async (name) => {
+      const { y, height } = await row(name).boundingBox();
+      return y + height / 2 > veil.y && y + height / 2 < veil.y + veil.height;
+    };
+    assert.deepEqual([await isFaint(/ack 5 from mon\.d/), await isFaint(/Paxos: 3 collect/)], [false, true]);
     await row(/Paxos: 3 collect/).press("Enter");
     await current(/Paxos: 3 collect/).waitFor();
     await row(/collect from mon\.b/).waitFor();

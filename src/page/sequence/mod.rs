@@ -90,6 +90,7 @@ pub(crate) fn SequenceDiagram(props: &SequenceProps) -> Html {
 
     let row_areas = &drawing.layout.areas;
     let (current_area_index, last_click) = use_current_area(props, &sequence, row_areas);
+    let reached_row_count = run.with_player(|player| sequence.reached_row_count(player));
     let last_area_index = current_area_index.map(|index| last_area_of(index, row_areas));
     use_element(&node, (current_area_index, drawing.layout.size), move |scroller: Element| {
         reveal_current_row(&scroller, last_area_index?)
@@ -116,6 +117,7 @@ pub(crate) fn SequenceDiagram(props: &SequenceProps) -> Html {
                 </div>
                 <div class="sequence-body">
                     { drawing.body.clone() }
+                    { render_future_veil(&drawing, reached_row_count) }
                     { render_highlight(&drawing.body_view_box) }
                     <svg class="sequence-rows" viewBox={drawing.body_view_box.clone()} role="group"
                         aria-label={lang.text(phrase::SequenceRows)}>
@@ -212,6 +214,17 @@ fn on_row_activate(
             on_select.emit(EventId(event));
         }
         last_click.set(Some(RowClick { area_index, position: run_position(&run) }));
+    })
+}
+
+/// Renders the translucent cover that makes the rows faint that have not happened yet.
+fn render_future_veil(drawing: &Drawing, reached_row_count: usize) -> Option<Html> {
+    let top = drawing.layout.areas.iter().find(|area| area.row >= reached_row_count)?.top;
+    let height = drawing.layout.rows_bottom - top;
+    Some(html! {
+        <svg class="sequence-future" viewBox={drawing.body_view_box.clone()} aria-hidden="true">
+            <rect y={tenths(top)} width="100%" height={tenths(height)} />
+        </svg>
     })
 }
 

@@ -70,6 +70,8 @@ pub struct SequenceLayout {
     pub header_height: f32,
     pub body: Vec<Shape>,
     pub areas: Vec<SequenceArea>,
+    /// The y coordinate at which the lifelines end, above the legend.
+    pub rows_bottom: f32,
     /// Footnotes that list what the diagram omits.
     pub footnotes: Vec<String>,
     /// The x coordinate of each monitor's lifeline, indexed by id.
@@ -100,6 +102,7 @@ impl SequenceLayout {
         };
 
         let (epoch_bands, lifelines) = builder.draw_rows();
+        let rows_bottom = builder.y;
         builder.draw_legend();
         builder.draw_notes();
 
@@ -109,6 +112,7 @@ impl SequenceLayout {
             header_height: HEADER_HEIGHT,
             body: [epoch_bands, lifelines, builder.arrows.shapes, builder.shapes].concat(),
             areas: builder.areas,
+            rows_bottom,
             footnotes: labels.footnotes(),
             lifeline_xs: (0..sequence.participants.len()).map(|index| lanes.x_of(MonId(index as u8))).collect(),
         }

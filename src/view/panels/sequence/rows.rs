@@ -183,9 +183,7 @@ impl Sequence {
 
     /// Like [`Self::current_row`], but the caller says which phase the run is in.
     pub fn current_row_in(&self, phase: PhaseKind, player: &Player) -> Option<usize> {
-        let is_reached =
-            |row: &Row| row.event.get() <= player.world().last_event() && (!row.is_gap() || row.at < player.now());
-        let reached_rows = &self.rows[..=self.rows.iter().rposition(is_reached)?];
+        let reached_rows = &self.rows[..self.reached_row_count(player)];
 
         // A quorum can end without another election, for example if all of its members are killed.
         if let RowContent::Quorum(members) = &reached_rows.last()?.content
@@ -202,6 +200,13 @@ impl Sequence {
             return Some(index);
         }
         Some(reached_rows.len() - 1)
+    }
+
+    /// Returns the number of rows that have begun. The others are in the future.
+    pub fn reached_row_count(&self, player: &Player) -> usize {
+        let is_reached =
+            |row: &Row| row.event.get() <= player.world().last_event() && (!row.is_gap() || row.at < player.now());
+        self.rows.iter().rposition(is_reached).map_or(0, |index| index + 1)
     }
 }
 
