@@ -126,6 +126,8 @@ const MIN_RING_RADIUS_FOR_COUNTS: f32 = 100.0;
 const MAX_MONITORS_WITH_DIMMED_MESSAGES: usize = 15;
 /// The largest cluster in which all emphasized messages are labeled. Larger ones get one label per message kind.
 const MAX_MONITORS_WITH_ALL_LABELS: usize = 5;
+/// The least distance between two labels, in pixels. Their descenders and halos extend beyond their bounds.
+const MIN_LABEL_GAP: f32 = 6.0;
 
 /// Returns the messages to draw. Messages blocked by a partition are excluded, because the partition's dividing line
 /// shows their count.
@@ -247,7 +249,7 @@ impl MovingParts {
             if must_omit {
                 self.marks[index].label = None;
             } else {
-                kept_labels.push((message.kind, bounds));
+                kept_labels.push((message.kind, bounds.expanded(MIN_LABEL_GAP)));
             }
         }
     }

@@ -271,6 +271,28 @@ fn queued_messages_do_not_cover_the_icon_of_a_cut() {
     }
 }
 
+#[test]
+fn labels_of_proposals_keep_their_distance_on_a_phone() {
+    let mut player = player("monitors 5\nseed 42\nlatency 20ms..60ms\nat 5s kill a", 13_000);
+    let mut label_count = 0;
+    for at_ms in (13_300..13_500).step_by(2) {
+        player.advance_to(Time::from_ms(at_ms));
+        let scene = Scene::with_focus(&player);
+        let mut moving = MovingParts::default();
+        moving.update(&scene, &layout(&scene, (360.0, 252.0)), scene.now, false);
+
+        let is_label = |shape: &Shape| matches!(&shape.form, Form::Text(line, ..) if line.text() == "propose 5");
+        let labels: Vec<_> = moving.shapes().into_iter().filter(is_label).map(|shape| shape.at[0]).collect();
+        for (index, [x, y, ..]) in labels.iter().enumerate() {
+            for [other_x, other_y, ..] in &labels[..index] {
+                assert!((x - other_x).abs() > 60.0 || (y - other_y).abs() > 17.0, "{labels:?} at {at_ms} ms");
+            }
+        }
+        label_count += labels.len();
+    }
+    assert!(label_count > 0);
+}
+
 fn pulses(scene: &Scene, now: Time, reduced_motion: bool) -> Vec<Shape> {
     let mut moving = MovingParts::default();
     moving.update(scene, &layout(scene, LAPTOP), now, reduced_motion);
