@@ -221,6 +221,19 @@ test("on a laptop, Sandbox's ring is half the window's height, before and after 
     assert.deepEqual(await discs(page), before);
   }));
 
+test("at 1280 px, the top bar has the settings' summary, and no tool's hint moves anything", () =>
+  withPage({ viewport: { width: 1280, height: 800 } }, async (page) => {
+    await page.open("?mode=sandbox&autoplay=0");
+    await assertInView(page, page.region.getByText("5 monitors · Luminous · classic", { exact: true }));
+    const places = async () => [await discs(page), await page.button("Undo").boundingBox()];
+    const before = await places();
+    for (const control of [...FAULTS, "Partition"].map((name) => page.button(name)).concat(page.monitor("a"))) {
+      await control.click();
+      await page.settle();
+      assert.deepEqual(await places(), before, `${control}`);
+    }
+  }));
+
 test("on a phone held sideways and on a tablet, Sandbox's controls are on the screen", async () => {
   for (const viewport of [{ width: 740, height: 360 }, { width: 820, height: 1180 }]) {
     await withPage({ viewport, hasTouch: true }, async (page) => {
