@@ -110,7 +110,7 @@ test("a tool tip says more than a key", () =>
     await page.openTimeControls();
     await page.button("Stop when …").click();
     const tips = await page.region.locator("[title]").evaluateAll((all) => all.map((control) => control.title));
-    const killTip = "Kill (K): Click a running monitor to kill it.";
+    const killTip = "Kill (K): Select a running monitor to kill it.";
     assert.ok(tips.includes(killTip), tips.join("\n"));
     assert.deepEqual(tips.filter((tip) => tip.length < 4), []);
     page.assertNoComplaints();
