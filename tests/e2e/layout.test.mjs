@@ -183,7 +183,7 @@ test("on a phone, controls come into view when they unfold, and the hint covers 
     await assertInView(page, page.button("from here"));
   }));
 
-test("on a phone, Sandbox shows its faults and playback in one row each, and the sequence diagram gets room", () =>
+test("on a phone, Sandbox has one row each for faults and playback, drops a used hint, and fits the diagram", () =>
   withPage({ viewport: PHONE, hasTouch: true }, async (page) => {
     await page.open("?mode=sandbox&autoplay=0");
     for (const row of [[...FAULTS, "More tools", "Undo"], ["Play", "Time controls"]]) {
@@ -191,6 +191,13 @@ test("on a phone, Sandbox shows its faults and playback in one row each, and the
       assert.equal(new Set(tops).size, 1, row.join());
       for (const name of row) await assertInView(page, page.button(name));
     }
+    await page.button("Kill").click();
+    await page.button("Cancel").waitFor();
+    await page.monitor("a").click();
+    await page.button("Cancel").waitFor({ state: "hidden" });
+    await page.button("Kill").click();
+    assert.equal(await page.button("Kill").getAttribute("aria-pressed"), "false");
+
     const diagram = await page.panel("Sequence");
     await page.settle();
     const { y, height } = await diagram.boundingBox();

@@ -1,6 +1,7 @@
 //! The row of tools below the cluster, and the hint for the active tool.
 
 use monscope_core::lesson::Phase;
+use monscope_core::player::Player;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
@@ -92,6 +93,7 @@ pub(crate) struct ToolbarProps {
 pub(crate) fn Toolbar(props: &ToolbarProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
+    let is_tool_used = use_is_tool_used(page);
 
     let lang = page.lang;
     let tools: Vec<_> = TOOLS.into_iter().filter(|(tool, ..)| offers_tool(page, *tool)).collect();
@@ -127,7 +129,7 @@ pub(crate) fn Toolbar(props: &ToolbarProps) -> Html {
 
     html! {
         <div class="tools" part="tools" role="toolbar" aria-label={lang.text(phrase::ToolLabel)}>
-            { render_hint(page) }
+            { render_hint(page, is_tool_used) }
             <div class="row" onkeydown={Callback::from(on_key)}>
                 <>{ for common_tools.iter().map(tool_button) }</>
                 if !is_folded {
@@ -151,6 +153,14 @@ pub(crate) fn Toolbar(props: &ToolbarProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// Whether the user has applied an action since selecting the active tool.
+#[hook]
+fn use_is_tool_used(page: &PageHandle) -> bool {
+    let action_count = page.run.with_player(Player::user_action_count);
+    let count_at_selection = use_memo(page.tool, |_| action_count);
+    page.tool != Tool::Select && action_count != *count_at_selection
 }
 
 /// Returns the buttons that act at once, without a monitor.
@@ -214,7 +224,7 @@ fn undo_button(page: &PageHandle) -> Html {
 }
 
 /// Renders the instructions for the active tool.
-fn render_hint(page: &PageHandle) -> Html {
+fn render_hint(page: &PageHandle, is_tool_used: bool) -> Html {
     let lang = page.lang;
     let tool = page.tool;
     let picked_names: Vec<String> = page.picked_mons.iter().map(|id| page.for_inspected_run().full_name(*id)).collect();
@@ -228,9 +238,10 @@ fn render_hint(page: &PageHandle) -> Html {
     let monitor_count = page.run.scene().monitors.len();
     // Each side of a partition needs at least one monitor.
     let can_partition = tool == Tool::Partition && (1..monitor_count).contains(&picked_names.len());
+    let is_obsolete = is_tool_used && picked_names.is_empty();
 
     html! {
-        <div class="hint">
+        <div class={classes!("hint", is_obsolete.then_some("obsolete"))}>
             <span role="status">{ (tool != Tool::Select).then(|| svg::line(&text)) }</span>
             if can_partition {
                 <button type="button" class="solid"
