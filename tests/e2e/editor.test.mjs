@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { EDITOR, textBox } from "./states/editor.mjs";
+import { recordTransitions } from "./transitions.mjs";
 
 const withPage = harness();
 const read = (path) => readFile(new URL(`../../${path}`, import.meta.url), "utf8");
@@ -70,8 +71,10 @@ test("all errors are listed, the run skips their lines, and a fix can be undone"
 test("actions, the API, overlays and settings write lines, and keep the author's layout", () => {
   const text = "# Mine\nmonitors  3 # odd\n\nat 2s  heal\n# later\nat 30s heal\n";
   return inEditor(text, async (page, box) => {
+    const transitions = await recordTransitions(page);
     await (await page.tool("Kill")).click();
     await page.monitor("b").click();
+    assert.deepEqual(await transitions(), ["1 crash"]);
     const killed = text.replace("# later", "at 9s kill b\n# later");
     await expectText(page, killed);
     await cluster(page, 'apply({ do: "pause", mon: 2 })');

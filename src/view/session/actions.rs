@@ -23,10 +23,10 @@ impl Session {
         self.playback.abort_seek();
         let before = self.saved_run();
 
-        // The action's line gets a short time.
+        // The action's line gets a short time. That time is before the next event, so this is not a seek.
         if self.linked_draft().is_some() {
-            self.playback.seek((rounded_now(self.player()), None));
-            self.playback.finish_seek();
+            let at = rounded_now(self.player());
+            self.playback.player_mut().go_to_moment(at, None);
         }
 
         // The second run is derived from the first, so the action must have the first run's monitor ids.
