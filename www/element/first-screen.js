@@ -88,13 +88,12 @@ function drawCrown({ x, y, r }) {
  */
 export function showFirstScreen(view) {
   const ring = view.querySelector(".ring");
-  // The ring gets the room that the headline, the tools and the timeline leave.
+  /** @type {HTMLElement} */ (view.firstElementChild).dataset.firstScreen = "reduced";
+  // The ring gets the room that the headline and the tools leave.
   ring.insertAdjacentHTML("beforebegin", '<div class="verdict"><h1>&nbsp;</h1></div>');
-  view.querySelector(".tools").innerHTML = '<div class="row"><button></button></div>';
-  view.querySelector(".strip").classList.add("simulated");
-  for (const part of view.querySelectorAll(".time, .tools, aside")) {
-    /** @type {HTMLElement} */ (part).style.visibility = "hidden";
-  }
+  const tools = /** @type {HTMLElement} */ (view.querySelector(".tools"));
+  tools.innerHTML = '<div class="row"><button></button></div>';
+  tools.style.visibility = "hidden";
 
   const { clientWidth: width, clientHeight: height } = ring;
   const monitors = placeMonitors(width, height);

@@ -1,7 +1,7 @@
 //! The first screen, which hides the playback controls, the timeline and the tabs until the reader needs them.
 //!
-//! The hidden parts are rendered as usual. `www/styles/first-screen.css` makes them invisible, so nothing moves when
-//! they appear.
+//! The hidden parts are rendered as usual. `www/styles/first-screen.css` makes them invisible, and gives their room to
+//! the cluster.
 
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
