@@ -17,6 +17,7 @@ cfg_select! {
         mod browser;
         mod code;
         mod controls;
+        mod course;
         mod dialogs;
         mod editor;
         mod element;

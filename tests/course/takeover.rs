@@ -2,6 +2,7 @@
 
 use monscope_core::experiment::Comparison;
 use monscope_core::input::read;
+use monscope_core::lesson::Lesson;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::GALLERY;
@@ -44,6 +45,22 @@ fn the_story_is_on_hold_until_its_first_action_is_undone() {
     player.set_user_actions(&first_action);
     assert_eq!(player.rerun_scenario(false), gallery::first());
     assert_eq!(leader_at_35s(Player::new(player.rerun_scenario(true))), Some(MonId(0)));
+}
+
+#[test]
+fn only_the_next_action_of_a_story_leads_to_the_screen_that_explains_it() {
+    let lesson = Lesson::new(&gallery::first());
+    let screen_after = |ms: u64, action: Action| {
+        let mut player = Player::new(gallery::first());
+        player.seek(Time::from_ms(ms));
+        player.take_over(action).expect("a valid action");
+        lesson.preempted_screen(&player)
+    };
+
+    assert_eq!(screen_after(5_000, kill(0)), Some(2));
+    assert_eq!(screen_after(30_000, Action::Restart(vec![MonId(0)])), Some(9));
+    assert_eq!(screen_after(5_000, kill(3)), None);
+    assert_eq!(screen_after(41_000, kill(0)), None);
 }
 
 #[test]

@@ -130,7 +130,7 @@ test("the gallery opens, plays and steps by keyboard alone", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?autoplay=0");
     await page.mode("Learn").press("Enter");
-    await page.region.getByRole("link", { name: "Cold start" }).waitFor();
+    await (await page.unfoldStories()).getByRole("link", { name: "Cold start" }).waitFor();
     await page.page.keyboard.type("cold start");
     await page.page.keyboard.press("ArrowDown");
     await page.page.keyboard.press("Enter");

@@ -7,6 +7,9 @@ const read = (path) => readFileSync(source(path), "utf8");
 /** The folders of the lessons, in order. */
 export const LESSONS = read("www/course/lessons.txt").trim().split("\n");
 
+/** The items of the path, as the stored progress names them. */
+export const PATH = ["leader-dies", ...LESSONS.map((lesson) => `course/${lesson}`).toSpliced(3, 0, "be-a-monitor")];
+
 export const STORIES = readdirSync(source("src/core/scenario/gallery"))
   .filter((file) => file.endsWith(".txt"))
   .map((file) => file.replace(".txt", ""));

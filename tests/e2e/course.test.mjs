@@ -24,6 +24,7 @@ async function expectFirstLesson(page) {
 
 test("on a telephone, the longest title of a next lesson has room", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
+    await page.finishPath(12);
     await page.open("?src=course/11-the-best-heard/lesson.en.txt&t=141000&autoplay=0");
     await page.region.getByRole("button", { name: "Next: Adding and removing monitors" }).waitFor();
     assert.equal(await page.overhang(), 0);
@@ -143,6 +144,7 @@ test("the list shows solved tasks and finished lessons after a reload", () =>
     await page.open("?mode=learn");
     await page.region.getByRole("link", { name: /Lesson 3.*finished.*1 of 2 tasks solved/ }).waitFor();
     const topic = page.region.getByRole("heading", { name: /^First steps/ });
+    await page.unfoldStories();
     const entryCount = await topic.locator("..").getByRole("link").count();
     assert.equal(await topic.textContent(), `First steps 1 of ${entryCount} finished`);
   }));
@@ -274,10 +276,11 @@ for (const [name, prepare] of Object.entries({
 
 test("the list says why it cannot be loaded, and tries again", () =>
   withPage({}, async (page) => {
-    await page.page.route("**/lessons.txt", (route) => route.fulfill({ status: 503 }), { times: 1 });
+    await page.page.route("**/lessons.txt", (route) => route.fulfill({ status: 503 }));
     await page.open();
     await page.mode("Learn").click();
     await page.region.getByRole("alert").getByText("Could not load a course file: course/lessons.txt: 503").waitFor();
+    await page.page.unroute("**/lessons.txt");
     await page.button("Try again").click();
     await page.region.getByRole("link", { name: "Electing a leader" }).click();
     await expectFirstLesson(page);

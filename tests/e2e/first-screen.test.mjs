@@ -1,4 +1,4 @@
-// The first screen: what it shows, when the other parts appear, and that nothing moves then.
+// The first screen: what it shows, when the other parts appear, and what moves then.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
@@ -53,8 +53,8 @@ function countWords(root) {
 }
 
 for (const [name, screen, maxControls, maxWords] of /** @type {const} */ ([
-  ["a laptop", LAPTOP, 26, 70],
-  ["a phone", PHONE, 22, 65],
+  ["a laptop", LAPTOP, 27, 80],
+  ["a phone", PHONE, 23, 76],
 ])) {
   test(`${name} shows at most ${maxControls} controls and ${maxWords} words`, (context) =>
     withPage(screen, async (page) => {
@@ -92,7 +92,7 @@ for (const [name, screen, maxControls, maxWords] of /** @type {const} */ ([
     }));
 
   for (const lang of ["en", "zh"]) {
-    test(`no control moves during the story on ${name} (${lang})`, () =>
+    test(`controls move at most once during the story on ${name}, and Continue never (${lang})`, () =>
       withPage({ ...screen, clock: "manual" }, async (page) => {
         await page.open(`?lang=${lang}`);
         const controls = page.page.locator(".modes a, .tools .row button, .disc-button .grip, .story-foot .primary");
@@ -103,19 +103,23 @@ for (const [name, screen, maxControls, maxWords] of /** @type {const} */ ([
           page.page.locator(".story-text").evaluate((text) => text.scrollHeight - text.clientHeight);
 
         await page.settle();
-        const first = await corners();
-        assert.equal(first.length, 3 + 6 + 5 + 1);
+        let expected = await corners();
+        const mainButton = await page.page.locator(".story-foot .primary").boundingBox();
+        assert.equal(expected.length, 3 + 6 + 5 + 1);
         for (let step = 1; step <= STEP_COUNT; step++) {
           await continueTo(page, step);
           await expectParts(page, step >= FAULT_STEP, `step ${step}`);
-          assert.deepEqual(await corners(), first, `step ${step}`);
+          // On a laptop, the cluster and its tools make room for the timeline.
+          if (step === FAULT_STEP && screen === LAPTOP) expected = await corners();
+          assert.deepEqual(await corners(), expected, `step ${step}`);
+          assert.ok(expected.some(([x, y]) => x === mainButton.x && y === mainButton.y), `step ${step}`);
           if (screen === LAPTOP || step === 1) assert.equal(await hiddenTextHeight(), 0, `step ${step}`);
         }
       }));
   }
 }
 
-test("step 1 offers Continue directly below its text, then Kill, and links to the primer", () =>
+test("step 1 offers Continue directly below its text, then Kill, and three other ways in", () =>
   withPage(LAPTOP, async (page) => {
     await page.open();
     const invitation = page.region.getByText(/^Continue to watch the leader fail, or Kill it/);
@@ -126,13 +130,48 @@ test("step 1 offers Continue directly below its text, then Kill, and links to th
     await page.button("Continue").click();
     await invitation.waitFor({ state: "detached" });
     await page.button("Back").click();
-    await page.region.getByRole("link", { name: "Introduction" }).click();
+    const ways = page.region.getByRole("list", { name: "Other ways to start" }).getByRole("link");
+    const titles = ["Lesson 1: Electing a leader", "Be a monitor", "How Ceph monitors elect a leader"];
+    assert.deepEqual(await ways.allInnerTexts(), titles);
+    await ways.last().click();
     await page.page.getByRole("heading", { name: "How Ceph monitors elect a leader" }).waitFor();
     await page.page.goBack();
     await expectParts(await page.ready(), false);
 
     await page.open("?lang=zh");
-    assert.match(await page.page.getByRole("link", { name: "入门介绍" }).getAttribute("href"), /primer\.zh\.html$/);
+    const primer = page.page.getByRole("list", { name: "其他入门方式" }).getByRole("link").last();
+    assert.match(await primer.getAttribute("href"), /primer\.zh\.html$/);
+  }));
+
+test("the cluster fills a laptop's screen, and a second click on a killed monitor's old place does nothing", () =>
+  withPage({ ...LAPTOP, clock: "manual" }, async (page) => {
+    for (const name of sample(["c", "a", "b", "d", "e"], 5)) {
+      await page.page.goto("about:blank");
+      await page.open();
+      const kill = await page.button("Kill").boundingBox();
+      assert.ok(kill.y + kill.height > LAPTOP.viewport.height - 20, `the tools end at ${kill.y + kill.height} px`);
+
+      // Hold the page in the moment after the click, however slow the machine is.
+      await page.region.evaluate((root) => {
+        root.addEventListener("transitionrun", () => {
+          for (const transition of root.getAnimations({ subtree: true })) {
+            if (transition.transitionProperty === "pointer-events") transition.pause();
+          }
+        });
+      });
+      await page.button("Kill").click();
+      const { x, y, width, height } = await page.monitor(name).locator(".grip").boundingBox();
+      const click = () => page.page.mouse.click(x + width / 2, y + height / 2);
+      await click();
+      await expectParts(page, true);
+      const killedAt = await page.now();
+
+      await click();
+      await page.settle();
+      assert.equal(await page.now(), killedAt, name);
+      assert.equal(await page.button("Pause the run").count(), 1, name);
+      assert.equal(await page.button(`Undo: kill mon.${name}`).count(), 1, name);
+    }
   }));
 
 test("the phase bar names a phase only once the story has reached it", () =>

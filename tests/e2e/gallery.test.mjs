@@ -1,7 +1,7 @@
 // The list under Learn: its pictures, its search, its keys, and small screens.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { STORIES } from "./content.mjs";
+import { PATH, STORIES } from "./content.mjs";
 import { harness } from "./harness.mjs";
 import { SMOKE } from "./variants.mjs";
 
@@ -25,7 +25,7 @@ test("the gallery opens at once, and then gets its pictures", () =>
     const cardCount = count - (await nested.count());
     await page.until(async () => (await pictures.count()) === cardCount, "each card has its picture");
     const lesson = page.region.getByRole("listitem").filter({ hasText: "Lesson 3" });
-    await lesson.getByRole("link", { name: "The leader dies Story" }).waitFor();
+    await lesson.getByRole("link", { name: "A peon dies Story" }).waitFor();
     assert.match(await stories.first().getAttribute("href"), /primer\.html$/);
     assert.deepEqual(await stories.locator("small:empty").all(), [], "each entry has a summary");
     assert.equal(await page.region.getByRole("heading", { name: "Lessons" }).count(), 0, "each lesson has a topic");
@@ -107,17 +107,17 @@ for (const viewport of [
     }));
 }
 
-test("the first story leads to the list, and the last story and lesson lead to Sandbox", SMOKE, () =>
+test("the first story leads to the list, another story to the path, and its end to Sandbox", SMOKE, () =>
   withPage({}, async (page) => {
     const finish = () => page.steps.press("End");
+    await page.finishPath(PATH.length - 1);
     await page.open("?autoplay=0");
     await finish();
     await page.button("All topics").click();
     await page.region.getByRole("link", { name: /^The leader dies.*Story.*finished/ }).waitFor();
     await page.region.getByRole("link").last().click();
     await finish();
-    await page.button("Next: Sandbox").click();
-    await page.region.getByText("Test cluster", { exact: true }).waitFor();
+    await page.button("Next: Clients during a monitor outage").waitFor();
     await page.open("?src=course/15-clients-without-quorum/lesson.en.txt&t=120000&autoplay=0");
     await page.button("Next: Sandbox").click();
     await page.region.getByText("Test cluster", { exact: true }).waitFor();

@@ -184,7 +184,7 @@ test("a control that disappears passes the focus to one nearby", () =>
     await page.button("Cut off").press("Enter");
     await expectFocus(page, /^Kill/);
     await page.mode("Learn").press("Enter");
-    await page.region.getByRole("link", { name: "A peon dies" }).press("Enter");
+    await (await page.unfoldStories()).getByRole("link", { name: "A peon dies" }).press("Enter");
     await expectFocus(page, /^Continue$/);
     page.assertNoComplaints();
   }));

@@ -24,6 +24,7 @@ for (const viewport of [
 ]) {
   test(`a lesson is taken by mouse, and Continue never moves, at ${viewport.width} x ${viewport.height}`, () =>
     withPage({ viewport }, async (page) => {
+      await page.finishPath(3);
       await page.open(LESSON);
       const { story, button, heading, replay, goOn } = lessonOf(page);
       const corner = async (control) => {
@@ -55,11 +56,11 @@ for (const viewport of [
       await story.getByText("Answer: an election, which mon.a wins.").waitFor();
       await goOn.click();
       await story.getByText("Key point").waitFor();
-      const next = button("Next: The probing state");
+      const next = button("Next: Be a monitor");
       assert.deepEqual(await corner(next), first);
       assert.equal(await page.overhang(), 0);
       await next.click();
-      await story.getByText(`Lesson 4 of ${LESSONS.length}`).waitFor();
+      await page.region.getByRole("region", { name: "Practice" }).waitFor();
       page.assertNoComplaints();
     }));
 }

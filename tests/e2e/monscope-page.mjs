@@ -1,5 +1,6 @@
 // The page as a person meets it: by roles and names. Tests say what to do; how to find it stands here.
 import assert from "node:assert/strict";
+import { PATH } from "./content.mjs";
 import { TIMEOUT_MS, accelerateDate, countFetches, frames, freezeDate, settle, stableImage, until } from "./wait.mjs";
 
 /** @typedef {"fixed-date" | "manual" | "deferred" | "real"} Clock */
@@ -249,12 +250,26 @@ export class MonscopePage {
     return this.region.getByRole("link", { name, exact: true });
   }
 
-  /** The list of lessons and stories, opened. */
+  /** The list of lessons and stories, opened, with all stories unfolded. */
   async gallery() {
     await this.mode("Learn").click();
-    const gallery = this.region.getByRole("region", { name: "Learn" });
-    await gallery.getByRole("link", { name: "Cold start" }).waitFor();
+    return this.unfoldStories();
+  }
+
+  /** Waits for the list of lessons and stories, and unfolds the stories of each lesson. */
+  async unfoldStories() {
+    const gallery = this.region.getByRole("region", { name: /^(Learn|学习)$/ });
+    await gallery.locator("[href*=practice], button:has-text('Be a monitor')").first().waitFor();
+    await gallery.locator("summary").evaluateAll((summaries) => {
+      for (const summary of summaries) summary.parentElement.setAttribute("open", "");
+    });
     return gallery;
+  }
+
+  /** Makes later pages of this context start with the first `count` items of the path finished. */
+  async finishPath(count) {
+    const records = Object.fromEntries(PATH.slice(0, count).map((id) => [`finished:${id}`, {}]));
+    await this.page.addInitScript((json) => (localStorage["monscope-progress-v2"] ??= json), JSON.stringify(records));
   }
 
   /** Chooses an item of the Share menu. */

@@ -216,7 +216,7 @@ for (const [name, html] of [
       const scope = name === "a frame" ? page.page.frameLocator("iframe") : page.page;
       await scope.getByRole("slider", { name: "Story step" }).fill("3");
       await scope.getByRole("link", { name: "Learn", exact: true }).click();
-      await scope.getByRole("link", { name: "A peon dies" }).click();
+      await scope.getByRole("link", { name: "A new cluster" }).click();
       await scope.getByRole("link", { name: "Sandbox" }).click();
       await scope.getByText("Test cluster", { exact: true }).waitFor();
       assert.deepEqual(await host(), before);
@@ -259,7 +259,7 @@ test("presenter mode keeps the keyboard, and shows its keys and an exit", () =>
 test("the focus stays in the page when a mode replaces the focused control", () =>
   withPage({}, async (page) => {
     await page.open("#mode=stories");
-    await page.region.getByRole("link", { name: "A peon dies" }).press("Enter");
+    await (await page.unfoldStories()).getByRole("link", { name: "A peon dies" }).press("Enter");
     await page.button("Continue").waitFor();
     assert.ok(await hasFocus(page));
     await page.button("Continue").focus();

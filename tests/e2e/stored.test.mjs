@@ -225,6 +225,7 @@ for (const folder of ["draft-1", "draft-2"]) {
 
 /** Returns the link to a lesson or story in the Learn list, once its name matches. */
 async function learnEntry(page, id, name) {
+  await page.unfoldStories();
   const entry = page.region.getByRole("link", { name }).and(page.region.locator(`[href*="${id}"]`));
   await entry.waitFor();
   return entry;

@@ -45,16 +45,21 @@ test("time stops at each note until its reader goes on", () =>
     page.assertNoComplaints();
   }));
 
-test("the last note offers two stories to go on with", () =>
+test("the last note leads to lesson 1 and to a related story, or in an embed to the next story", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
-    const { button, note } = storyOf(page);
+    const { button, note, story } = storyOf(page);
     await page.steps.fill("11");
     await button(/^Related: /).waitFor();
+    await button("Next: Electing a leader").click();
+    await story.getByText(/^Lesson 1 of/).waitFor();
+
+    await page.open(`${STORY}&embed=1`);
+    await page.steps.fill("11");
     await button("Next: A peon dies").click();
     await note.getByText("mon.e").waitFor();
     await button("Continue").waitFor();
-    await storyOf(page).story.getByText("A peon dies", { exact: true }).waitFor();
+    await story.getByText("A peon dies", { exact: true }).waitFor();
   }));
 
 test("the front page opens on a settled cluster, and offers Continue at once", () =>

@@ -122,7 +122,7 @@ test("a report is exported as its cluster, and the Learn list without the run be
     await openFile(page, report.url);
     await reportOf(page).getByRole("heading", { name: /3 of 5/ }).waitFor();
     await openFile(page, course.url);
-    await page.region.getByRole("link", { name: "Cold start" }).waitFor();
+    await (await page.unfoldStories()).getByRole("link", { name: "Cold start" }).waitFor();
   }));
 
 test("a run opens where it was, and each file keeps its own changes", SMOKE, () =>

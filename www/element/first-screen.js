@@ -88,12 +88,13 @@ function drawCrown({ x, y, r }) {
  */
 export function showFirstScreen(view) {
   const ring = view.querySelector(".ring");
-  /** @type {HTMLElement} */ (view.firstElementChild).dataset.firstScreen = "reduced";
   // The ring gets the room that the headline and the tools leave.
   ring.insertAdjacentHTML("beforebegin", '<div class="verdict"><h1>&nbsp;</h1></div>');
-  const tools = /** @type {HTMLElement} */ (view.querySelector(".tools"));
-  tools.innerHTML = '<div class="row"><button></button></div>';
-  tools.style.visibility = "hidden";
+  view.querySelector(".tools").innerHTML = '<div class="row"><button></button></div>';
+  view.querySelector(".time").remove();
+  for (const part of view.querySelectorAll(".tools, aside")) {
+    /** @type {HTMLElement} */ (part).style.visibility = "hidden";
+  }
 
   const { clientWidth: width, clientHeight: height } = ring;
   const monitors = placeMonitors(width, height);

@@ -13,6 +13,7 @@ mod former_progress;
 mod goal_verdict;
 mod hand_in;
 pub(crate) mod idle_attempt;
+mod learning_path;
 pub mod outline;
 mod progress;
 #[cfg(test)]
@@ -31,6 +32,7 @@ pub(crate) use choice::answer_texts;
 pub use course::{LessonPath, lesson_names, pack_course};
 pub use goal_verdict::GoalVerdict;
 pub use hand_in::{HandIn, MAX_GOAL_STEPS, goal_time, make_actions_ordinary};
+pub use learning_path::LearningPath;
 pub use progress::Progress;
 pub use steps::Step;
 pub use task::TaskStatus;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::{LessonPath, Progress};
 use crate::mon::Time;
 use crate::scenario::Scenario;
-use crate::scenario::gallery::{Entry, GALLERY, Group, find, matches_query};
+use crate::scenario::gallery::{Entry, FIRST, GALLERY, Group, find, matches_query};
 use crate::text::{Lang, LocalizedText, Phrase, parse_catalog, phrase};
 
 /// The latest simulated time of a lesson's thumbnail, which limits the cost of rendering it.
@@ -38,6 +38,16 @@ fn story_topic(story: &Entry) -> Phrase {
         _ if story.rule().is_some() => phrase::LearnRules,
         _ => Group::title(story.group),
     }
+}
+
+/// Returns the story that follows `story` in the order of topics.
+pub fn story_after(story: &Entry) -> Option<&'static Entry> {
+    let stories = TOPICS.into_iter().flat_map(|(_, topic)| stories_of(topic));
+    stories.skip_while(|other| *other != story).nth(1)
+}
+
+fn stories_of(topic: Phrase) -> impl Iterator<Item = &'static Entry> {
+    GALLERY.iter().filter(move |story| story_topic(story) == topic)
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -91,8 +101,9 @@ pub enum LearnEntry {
 
 impl LearnEntry {
     /// Returns the entries that match `query`, grouped by topic heading, with lessons before stories. Without a query,
-    /// a story that belongs to a lesson is only among the [`Self::stories`] of that lesson. The stories about rules
-    /// are a series, so they also stay in their own topic.
+    /// the first story precedes the lessons, as on the [path](super::LearningPath), and any other story that belongs to
+    /// a lesson is only among the [`Self::stories`] of that lesson. The stories about rules are a series, so they also
+    /// stay in their own topic.
     pub fn by_topic(lessons: &[ListedLesson], query: &str, lang: Lang) -> Vec<(Phrase, Vec<Self>)> {
         let is_nested = |story: &Entry| {
             query.is_empty() && story.rule().is_none() && lessons.iter().any(|lesson| lesson.stories.contains(&story))
@@ -101,12 +112,16 @@ impl LearnEntry {
         let mut sections = Vec::new();
         for (_, topic) in TOPICS {
             let topic_lessons = lessons.iter().filter(|lesson| lesson.topic == topic);
-            let topic_stories = GALLERY.iter().filter(|story| story_topic(story) == topic && !is_nested(story));
-
             let mut entries: Vec<Self> = topic_lessons.cloned().map(Self::Lesson).collect();
-            entries.extend(topic_stories.map(Self::Story));
             if topic == phrase::GalleryFirstSteps {
                 entries.push(Self::Exercise);
+            }
+            for story in stories_of(topic) {
+                if query.is_empty() && story.slug == FIRST {
+                    entries.insert(0, Self::Story(story));
+                } else if !is_nested(story) {
+                    entries.push(Self::Story(story));
+                }
             }
 
             entries.retain(|entry| entry.matches(query, lang));
@@ -241,13 +256,12 @@ mod tests {
     }
 
     #[test]
-    fn each_story_leads_to_the_next_one_in_the_list() {
-        let entries = LearnEntry::by_topic(&[], "", Lang::En).into_iter().flat_map(|(_, entries)| entries);
-        let entries: Vec<_> = entries.filter(|entry| *entry != LearnEntry::Exercise).collect();
-        assert_eq!(entries.len(), GALLERY.len());
-        assert_eq!(entries.last().cloned(), GALLERY.last().map(LearnEntry::Story));
-        for [entry, next] in entries.array_windows() {
-            assert!(matches!(entry, LearnEntry::Story(story) if story.next[0] == next.id()), "{}", entry.id());
+    fn stories_follow_each_other_in_the_order_of_topics() {
+        let stories: Vec<_> = std::iter::successors(GALLERY.first(), |story| story_after(story)).collect();
+        assert_eq!((stories.len(), stories.last().copied()), (GALLERY.len(), GALLERY.last()));
+        assert_eq!([stories[1].slug, stories[2].slug, stories[4].slug], ["leader-dies", "peon-dies", "sync"]);
+        for story in stories {
+            assert!(story.related().is_some_and(|related| related != story), "{}", story.slug);
         }
     }
 

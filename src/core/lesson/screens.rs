@@ -56,10 +56,22 @@ impl Lesson {
         if self.precedes_question(player) { Phase::Note } else { self.phase(player) }
     }
 
+    /// Whether the last screen is shown, and its question, if any, has been answered.
+    pub fn is_at_end(&self, player: &Player) -> bool {
+        let is_last_screen = self.screen_index(player).is_some_and(|index| index + 1 == self.screens.len());
+        is_last_screen && matches!(self.screen_phase(player), Phase::Note | Phase::Answered(_))
+    }
+
     /// Whether the current step has a question that the current screen does not show yet.
     fn precedes_question(&self, player: &Player) -> bool {
         let step_has_question = matches!(self.phase(player), Phase::Question(_) | Phase::Answered(_));
         step_has_question && self.screen(player).is_some_and(|screen| screen.question.is_none())
+    }
+
+    /// Returns the screen that explains the story's next action, if the reader has applied that action first.
+    pub fn preempted_screen(&self, player: &Player) -> Option<usize> {
+        let action_time = player.preempted_action_time()?;
+        self.screens.iter().position(|screen| self.steps[screen.step].at >= action_time)
     }
 
     /// Whether a step shows feedback on earlier questions before its own question.

@@ -39,6 +39,14 @@ impl Player {
         Some(self.timeline.entries[takeover.index].at)
     }
 
+    /// Returns the time of the story's next action, if the user has taken the story over with that same action.
+    pub fn preempted_action_time(&self) -> Option<Time> {
+        let takeover = self.timeline.takeover.as_ref()?;
+        let next = takeover.suspended.first()?;
+        let user_action = &self.timeline.entries[takeover.index].action;
+        (next.action == *user_action).then_some(next.at)
+    }
+
     /// Whether the story compares two runs that differ only in suspended actions.
     pub fn is_comparison_on_hold(&self) -> bool {
         !self.scenario.compare.is_empty()

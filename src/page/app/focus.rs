@@ -9,9 +9,10 @@ use yew::prelude::*;
 use crate::browser::host::{focus, shadow_root};
 
 /// Pairs of selectors: a container, and the element to focus when a focused control in that container disappears.
-const FOCUS_FALLBACKS: [(&str, &str); 6] = [
+const FOCUS_FALLBACKS: [(&str, &str); 7] = [
     (".hint", ".tools .row [tabindex='0']"),
-    (".conclusion", ".why-foot .primary"),
+    (".conclusion", ".story .primary.solid, .why-foot .primary"),
+    (".why-foot", ".conclusion .primary"),
     (".fold, .code-links, .show-code", "[role=tab].on"),
     (".decision", ".decision-buttons .line"),
     (".stops, .time-menu", ".phase-row .unfold"),

@@ -181,7 +181,7 @@ impl Layout {
     }
 
     /// Returns where the caption goes, or `None` if there is no caption.
-    pub(super) fn caption_place(self, page: &PageHandle, is_compared: bool, is_phone: bool) -> Option<CaptionPlace> {
+    pub(super) fn caption_place(self, page: &PageHandle, is_compared: bool) -> Option<CaptionPlace> {
         let story = page.run.story();
         // A comparison has no caption, because it would apply to only one of the runs.
         if !self.is_run_view || is_compared || story.is_followed() || self.column == ColumnContent::Practice {
@@ -189,7 +189,7 @@ impl Layout {
         }
 
         // On a phone, the tools would otherwise separate the caption from the cluster.
-        if is_phone && page.parts.has_all() && !story.is_task_open() && !page.is_presenting {
+        if page.is_phone && page.parts.has_all() && !story.is_task_open() && !page.is_presenting {
             Some(CaptionPlace::Stage)
         } else {
             Some(CaptionPlace::Transport)

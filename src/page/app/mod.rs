@@ -100,7 +100,7 @@ pub(crate) fn App(props: &AppProps) -> Html {
     use_page_effects(&page, initial, layout, &root, &clock);
     let focus = use_focus(&page, layout, &root);
     use_scroll_to_opened_areas(&page, layout, &root, standalone);
-    let is_phone = use_is_phone(&root);
+    use_phone_detection(&page, &root);
     let initial_load_count = *use_memo((), |()| revision.loads);
 
     let offers_last_run = in_story && revision.loads == initial_load_count;
@@ -110,7 +110,7 @@ pub(crate) fn App(props: &AppProps) -> Html {
         _ => &initial.ring,
     };
     let headline = headline(&page);
-    let caption_place = layout.caption_place(&page, second_page.is_some(), is_phone);
+    let caption_place = layout.caption_place(&page, second_page.is_some());
     let areas = Areas { page: &page, second_page: second_page.as_ref(), layout, caption_place };
     let has_rules_off = run.with_player(|player| !player.scenario().rules_off.is_empty());
     let has_conflict =
@@ -281,13 +281,13 @@ fn with_page_context(page: &PageHandle, content: Html) -> Html {
 }
 
 fn render_column(page: &PageHandle, column: ColumnContent, standalone: bool) -> Html {
+    let page_url = move |url: PageUrl| share::page_url(standalone, &url);
     match column {
         ColumnContent::Sandbox => Html::default(),
-        ColumnContent::Story => html! { <Story /> },
+        ColumnContent::Story => html! { <Story {page_url} /> },
         ColumnContent::Practice => html! { <PracticeView /> },
         ColumnContent::Simulation => html! { <SimulationBanner /> },
         ColumnContent::LessonList => {
-            let page_url = move |url: PageUrl| share::page_url(standalone, &url);
             let on_home = page.callback(|page, ()| go_home(page));
             html! { <div key="learn" class="column"><Course {page_url} {on_home} /></div> }
         }
@@ -421,14 +421,13 @@ fn use_scroll_on_open(root: &NodeRef, selector: &'static str, is_open: bool) {
 }
 
 #[hook]
-fn use_is_phone(root: &NodeRef) -> bool {
-    let is_phone = use_state_eq(|| false);
-    let setter = is_phone.setter();
+fn use_phone_detection(page: &PageHandle, root: &NodeRef) {
+    let dispatcher = page.ui.dispatcher();
     use_element(root, (), move |root: Element| {
         let observed = root.clone();
-        SizeObserver::new(&observed, move || setter.set(root.client_width() <= MAX_PHONE_WIDTH_PX))
+        let on_resize = move || dispatcher.dispatch(Change::SetPhone(root.client_width() <= MAX_PHONE_WIDTH_PX));
+        SizeObserver::new(&observed, on_resize)
     });
-    *is_phone
 }
 
 /// After the first render, gives the standalone page the keyboard focus, and starts playback if `initial.autoplay` is

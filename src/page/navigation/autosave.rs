@@ -15,7 +15,6 @@ use super::last_run::LastRunClaim;
 use super::run_store::RunStore;
 use crate::browser::{address, site};
 use crate::state::{PageHandle, Revision, View};
-use crate::troubleshoot::is_real_cluster;
 
 /// How the run of a new history entry came about.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -106,7 +105,7 @@ impl Autosave {
         derived_cluster_keys.dedup();
         derived_cluster_keys.retain(|key| session.runs().any(|run| cluster_key(&run.scenario) == *key));
 
-        let is_private = |run: &SavedRun| run.is_private || is_real_cluster(page, &run.scenario);
+        let is_private = |run: &SavedRun| run.is_private || page.case.is_real_cluster(&run.scenario);
         RunStore(&page.storage).save_history(StoredHistory { session, derived_cluster_keys }, is_private);
     }
 
@@ -132,7 +131,7 @@ impl Autosave {
         // The Learn list also saves the run that it hides.
         self.is_private = current_mode(page) == Mode::Troubleshoot
             || run.session_is(Session::is_private)
-            || is_real_cluster(page, &self.scenario);
+            || page.case.is_real_cluster(&self.scenario);
         saved_page.is_derived = page.case.derived_cluster_keys.contains(&cluster_key(&self.scenario));
         saved_page.simulation_label = page.case.simulation_label(run.revision().loads).map(str::to_owned);
         saved_page.theme = Some(page.theme);

@@ -18,7 +18,7 @@ use monscope_view::session::{Command, SavedRun};
 
 use super::browser::{address, prefers_reduced_motion, site};
 use super::state::{Change, FirstScreen, PageHandle, SANDBOX_START, View, sandbox_scenario};
-use super::{story, troubleshoot};
+use super::{course, troubleshoot};
 pub(crate) use entry_state::EntryState;
 pub(crate) use history::use_history;
 pub(crate) use open::{example_change, go_home, open_url};
@@ -66,7 +66,7 @@ fn open_sandbox(page: &PageHandle) {
     }
 
     let is_sandbox_run = |SavedRun { scenario, .. }: &SavedRun| {
-        !scenario.has_steps() && !Practice::is_exercise(scenario) && !troubleshoot::is_real_cluster(page, scenario)
+        !scenario.has_steps() && !Practice::is_exercise(scenario) && !page.case.is_real_cluster(scenario)
     };
     if !page.reopen_latest(is_sandbox_run) {
         page.open(sandbox_scenario(), SANDBOX_START);
@@ -126,7 +126,7 @@ pub(crate) async fn switch_language(page: PageHandle, lang_tag: &str, link: Page
     // The URL identifies the lesson in the learner's progress.
     let keeps_src = page.run.story().has_questions() && !has_actions;
     let translated_src = match page.run.src() {
-        Some(src) => match story::translated_src(&src, lang_tag).await {
+        Some(src) => match course::translated_src(&src, lang_tag).await {
             None if keeps_src => Some(src.to_string()),
             translated_src => translated_src,
         },

@@ -11,7 +11,7 @@ use super::open_mode;
 use crate::browser::{prefers_reduced_motion, site};
 use crate::state::case::{CaseChange, CaseState, Submission, SubmissionCause};
 use crate::state::{Change, PageHandle, RunHandle, SANDBOX_START, View};
-use crate::{story, troubleshoot};
+use crate::{course, troubleshoot};
 
 /// Moves `run`, which has just loaded the scenario of `url`, to where the URL opens it. Returns whether it should play.
 ///
@@ -82,7 +82,7 @@ pub(crate) fn go_home(page: &PageHandle) {
     if let Some(path) = url.src.as_deref().and_then(LessonPath::parse) {
         let translation = LessonPath { language: page.lang.tag().to_owned(), ..path.clone() };
         let path = if site::lacks_lesson(&translation.url()) { path } else { translation };
-        spawn_local(story::open_lesson(page.clone(), path));
+        spawn_local(course::open_lesson(page.clone(), path));
     } else if url.names_scenario() || url.opens_practice {
         replace_run(page, &url);
     } else if let Some(mode) = url.mode {

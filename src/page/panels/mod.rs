@@ -4,6 +4,7 @@
 
 mod ceph_output;
 mod code;
+pub(crate) mod conclusion;
 mod editor;
 mod event_details;
 mod inspect;
@@ -86,6 +87,9 @@ pub(crate) fn Panels(&PanelsProps { in_story }: &PanelsProps) -> Html {
 
     html! {
         <aside>
+            if why::has_conclusion_row(page) {
+                <why::ConclusionRow />
+            }
             <div class={classes!("tabs", is_closed.then_some("closed"))} part="tabs">
                 <div role="tablist" aria-label={page.lang.text(phrase::TabsLabel)}
                     onkeydown={Callback::from(on_tab_list_key)}>

@@ -1,20 +1,20 @@
 //! The Why panel: the steps and conclusion of the current episode, or the details of a selected event.
 
 use monscope_core::mon::{Span, Time};
-use monscope_view::episodes::{ConclusionText, EpisodeText, StepText, repair_label};
+use monscope_view::episodes::{EpisodeText, StepText};
 use monscope_view::source::Direction;
-use monscope_view::stage::verdict::verdict;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::PanelEntry;
+use super::conclusion::{Offer, conclusion_box, has_next_step, offer};
 use super::event_details::{EventDetails, select_event};
 use super::votes::vote_buttons;
 use crate::browser::host::set_scroll_top;
 use crate::browser::{SizeObserver, use_element};
 use crate::phrase;
-use crate::stage::{prose, svg};
-use crate::state::{Change, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
+use crate::stage::svg;
+use crate::state::{Change, EDITOR_TAB, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
 use crate::widgets::{step_buttons, translatable, with_stage_in_view};
 
 pub(crate) const PANEL: PanelEntry =
@@ -40,9 +40,9 @@ pub fn use_refresh(page: &PageHandle) {
 
 /// Keeps the latest text in view. Only the panel scrolls, because on a phone the cluster is above it.
 #[hook]
-fn use_scroll_to_end(page: &PageHandle, root: &NodeRef, current: Option<&EpisodeText>, shows_details: bool) {
+fn use_scroll_to_end(root: &NodeRef, current: Option<&EpisodeText>, offer: Option<Offer>, shows_details: bool) {
     let progress = current.map(|episode| (episode.start, episode.steps.len(), episode.conclusion.is_some()));
-    use_element(root, (progress, offered_repair(page), shows_details), |root: Element| {
+    use_element(root, (progress, offer, shows_details), |root: Element| {
         // Observe the parent, because opening an earlier episode can add a scrollbar, which resizes the panel.
         SizeObserver::new(&root.parent_element()?, move || set_scroll_top(&root, root.scroll_height()))
     });
@@ -58,7 +58,8 @@ fn WhyView() -> Html {
     let mut episodes = recent_episodes(page);
     let current = episodes.pop();
     let root = use_node_ref();
-    use_scroll_to_end(page, &root, current.as_ref(), shows_details);
+    let offer = offer(page);
+    use_scroll_to_end(&root, current.as_ref(), offer.clone(), shows_details);
 
     let on_follow_events = |is_following: bool| {
         page.callback(move |page, ()| {
@@ -69,16 +70,13 @@ fn WhyView() -> Html {
     if shows_details {
         return html! { <EventDetails on_close={on_follow_events(false)} /> };
     }
-    let Some(EpisodeText { start, title, steps, conclusion }) = &current else {
+    let Some(current @ EpisodeText { title, steps, conclusion, .. }) = &current else {
         return html! { <div class="panel why"><p class="dim">{ page.lang.text(phrase::WhyNothing) }</p></div> };
     };
 
     let episodes_after_startup = episodes.iter().filter(|episode| episode.start > Time::ZERO);
     let is_latest = |index: usize| index + 1 == steps.len() && conclusion.is_none();
     let is_untouched = is_untouched_sandbox(page);
-    let has_story_buttons = page.run.first().story().is_followed() || page.run.story().is_task_open();
-    let can_replay = !steps.is_empty() && !has_story_buttons;
-    let replay_from = can_replay.then_some(*start);
 
     html! {
         <>
@@ -92,8 +90,8 @@ fn WhyView() -> Html {
                     <ol class="episode-steps">
                         { for steps.iter().enumerate().map(|(index, step)| step_item(page, step, is_latest(index))) }
                     </ol>
-                    if let Some(conclusion) = conclusion {
-                        { conclusion_box(page, conclusion, replay_from) }
+                    if !has_conclusion_row(page) {
+                        { render_conclusion(page, current, offer.as_ref()) }
                     }
                 }
                 if !page.run.is_playing() {
@@ -102,9 +100,45 @@ fn WhyView() -> Html {
                     </button>
                 }
             </div>
-            if !is_untouched && !has_story_buttons { { footer(page) } }
+            if !is_untouched && !has_story_buttons(page) { { footer(page, offer.is_some()) } }
         </>
     }
+}
+
+/// Whether the conclusion is above the tabs, because a phone's screen ends there. The editor and the tall panels need
+/// that room themselves.
+pub(super) fn has_conclusion_row(page: &PageHandle) -> bool {
+    let needs_room = super::shows_tall_panel(page) || page.tab == EDITOR_TAB;
+    page.is_phone && page.parts.has_all() && !page.is_presenting && !needs_room && !has_story_buttons(page)
+}
+
+#[component]
+pub(super) fn ConclusionRow() -> Html {
+    let page = &use_page();
+    use_refresh(page);
+    let current = page.run.phases(|phases, player| {
+        let episode = phases.episodes.current(player)?;
+        Some(EpisodeText::new(&episode, player, page.lang))
+    });
+
+    html! {
+        <div class="conclusion-row">
+            if let Some(current) = &current && !is_untouched_sandbox(page) {
+                { render_conclusion(page, current, offer(page).as_ref()) }
+            }
+        </div>
+    }
+}
+
+fn render_conclusion(page: &PageHandle, episode: &EpisodeText, offer: Option<&Offer>) -> Html {
+    let Some(conclusion) = &episode.conclusion else { return Html::default() };
+    let can_replay = !episode.steps.is_empty() && !has_story_buttons(page);
+    conclusion_box(page, conclusion, offer, can_replay.then_some(episode.start))
+}
+
+/// Whether a story or a task has its own buttons to move through the run.
+fn has_story_buttons(page: &PageHandle) -> bool {
+    page.run.first().story().is_followed() || page.run.story().is_task_open()
 }
 
 /// Returns the current episode and the few before it, oldest first.
@@ -123,7 +157,8 @@ fn is_untouched_sandbox(page: &PageHandle) -> bool {
         && page.run.phases(|phases, player| phases.episodes.is_uneventful(player))
 }
 
-fn footer(page: &PageHandle) -> Html {
+/// Renders Back and Continue. The offer of a conclusion takes the place of Continue.
+fn footer(page: &PageHandle, has_offer: bool) -> Html {
     let can_go_back = page.run.now() > Time::ZERO;
     // After the last step, Continue resumes playback.
     let can_continue = has_next_step(page) || !page.run.is_playing();
@@ -131,17 +166,14 @@ fn footer(page: &PageHandle) -> Html {
     let on_turn = |direction| with_stage_in_view(page.callback(move |page, _| turn_step(page, direction)));
     let on_back = can_go_back.then(|| on_turn(Direction::Back));
     let on_next = can_continue.then(|| on_turn(Direction::Forward));
-    let main = (page.lang.owned(phrase::StoryContinue), on_next);
+    let is_at_offer = has_offer && !has_next_step(page);
+    let main = if is_at_offer { None } else { Some((page.lang.owned(phrase::StoryContinue), on_next)) };
 
     html! {
         <div class={classes!("why-foot", page.run.is_stepping().then_some("stepping"))}>
-            { step_buttons(page.lang, on_back, Some(main), Html::default()) }
+            { step_buttons(page.lang, on_back, main, Html::default()) }
         </div>
     }
-}
-
-fn has_next_step(page: &PageHandle) -> bool {
-    page.run.phases(|phases, player| !phases.episodes.is_settled(player) || phases.episodes.next_stop(player).is_some())
 }
 
 /// Moves by one step. After the last one, resumes playback.
@@ -191,55 +223,5 @@ fn step_item(page: &PageHandle, step: &StepText, is_latest: bool) -> Html {
                 </button>
             }
         </li>
-    }
-}
-
-/// Returns the text of the repair button. A repair would solve a task, and is not tested on both runs of a comparison.
-fn offered_repair(page: &PageHandle) -> Option<String> {
-    let is_offered = !page.run.story().is_task_open() && page.run.first().second().is_none();
-    let label = page.run.phases(|phases, player| repair_label(&phases.episodes, player, page.lang));
-    if is_offered { label } else { None }
-}
-
-fn apply_repair(page: &PageHandle) {
-    let actions = page.run.phases(|phases, player| phases.episodes.repair(player).to_vec());
-    for action in actions {
-        page.apply(action);
-    }
-    page.run.set_playing(true);
-}
-
-/// Renders how an episode ends, with buttons that repair the cluster and that replay the episode from `replay_from`.
-pub(crate) fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_from: Option<Time>) -> Html {
-    let lang = page.lang;
-    let scene = page.run.scene();
-    let repair = offered_repair(page);
-    let is_stuck = conclusion.outcome.is_stuck();
-    let warns_of_netsplit = !is_stuck && !scene.splits.is_empty();
-    let netsplit_warning = warns_of_netsplit.then(|| verdict(&scene, scene.now, lang).since);
-
-    let on_repair = page.on_single_click(apply_repair);
-    let on_replay = replay_from.map(|start| {
-        with_stage_in_view(page.on_single_click(move |page| {
-            page.run.pause_at(start);
-            page.run.skip_step(Direction::Forward);
-        }))
-    });
-
-    html! {
-        <div class={classes!("conclusion", is_stuck.then_some("stuck"))}>
-            <p class="answer">{ prose::with_terms(&conclusion.summary) }</p>
-            <p>{ translatable(&conclusion.explanation) }</p>
-            if let Some(warning) = netsplit_warning { <p>{ translatable(svg::line(&warning)) }</p> }
-            if repair.is_some() { <p class="dim">{ lang.text(phrase::EpisodeRepair) }</p> }
-            <div>
-                if let Some(label) = repair {
-                    <button type="button" class="solid" onclick={with_stage_in_view(on_repair)}>{ label }</button>
-                }
-                if let Some(onclick) = on_replay {
-                    <button type="button" class="line" {onclick}>{ lang.text(phrase::EpisodeReplay) }</button>
-                }
-            </div>
-        </div>
     }
 }

@@ -6,6 +6,7 @@ monscope_core::phrases! {
     EpisodeLatestEvent = "Explain the latest event",
     EpisodeBack = "Back to the steps",
     EpisodeReplay = "Replay step by step",
+    EpisodeExplain = "Explain it step by step",
     EpisodeInviteTitle = "Try a fault",
     EpisodeInvite = "Click a monitor, and choose Kill. This panel then explains how the cluster reacts, step by \
         step.",

@@ -8,7 +8,7 @@ monscope_core::phrases! {
     LessonReplay = "Replay",
     LessonExplore = "Explore from here",
     LessonHideTools = "Hide the tools",
-    StoryNextTitle = "Next: {title}",
+    NextItem = "Next: {title}",
     StoryAlso = "Related: {title}",
     StoryRestart = "Back to the first step",
     // Questions.

@@ -3,9 +3,10 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
+use monscope_core::scenario::{Origin, Scenario};
 use monscope_diagnosis::evidence::is_paste;
 use monscope_diagnosis::shell::Method;
-use monscope_diagnosis::troubleshoot::{Case, CaseReport, Variant};
+use monscope_diagnosis::troubleshoot::{Case, CaseReport, Variant, cluster_key};
 use monscope_view::page_url::Symptom;
 use monscope_view::source::recording::Recording;
 use serde::{Deserialize, Serialize};
@@ -183,6 +184,11 @@ pub(crate) enum CaseChange {
 }
 
 impl CaseState {
+    /// Whether a scenario was imported from a real cluster, or made from its logs.
+    pub(crate) fn is_real_cluster(&self, scenario: &Scenario) -> bool {
+        scenario.origin != Origin::Written || self.derived_cluster_keys.contains(&cluster_key(scenario))
+    }
+
     pub(crate) fn apply(&mut self, change: CaseChange) {
         match change {
             CaseChange::DocumentLoaded { stays_in_run_view, text } => {

@@ -206,6 +206,7 @@ pub(crate) struct UiState {
     /// Counts changes of the computed colors, so that canvases know when to repaint.
     pub color_revision: u32,
     pub parts: VisibleParts,
+    pub is_phone: bool,
     pub first_screen: FirstScreen,
     /// The id of the open panel, or empty for the first one.
     pub tab: &'static str,
@@ -264,6 +265,7 @@ pub(crate) enum Change {
     /// The system or the host page has changed the colors.
     ColorsChanged,
     SetVisibleParts(VisibleParts),
+    SetPhone(bool),
     /// Shows the parts that the first screen hides.
     CompleteFirstScreen,
     Tab(&'static str),
@@ -347,6 +349,7 @@ impl Reducible for UiState {
             Change::Theme(theme) => ui.theme = theme,
             Change::ColorsChanged => ui.color_revision += 1,
             Change::SetVisibleParts(parts) => ui.parts = parts,
+            Change::SetPhone(is_phone) => ui.is_phone = is_phone,
             Change::CompleteFirstScreen => {
                 if ui.first_screen == FirstScreen::Reduced {
                     ui.first_screen = FirstScreen::Complete;
@@ -429,6 +432,7 @@ impl UiState {
             lang: self.lang,
             theme: self.theme,
             parts: self.parts,
+            is_phone: self.is_phone,
             first_screen: self.first_screen,
             // Close the editor, which would otherwise turn the new run into a draft.
             tab: if self.tab == EDITOR_TAB { "" } else { self.tab },

@@ -2,14 +2,15 @@
 
 use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, TaskStatus, Verdict, answer_labels};
 use monscope_core::mon::{Rank, Time};
-use monscope_core::scenario::gallery::{self, Entry};
+use monscope_core::scenario::gallery::Entry;
 use monscope_core::text::Phrase;
 use monscope_view::episodes::EpisodeText;
 use monscope_view::stage::narration::task_summary;
 use yew::prelude::*;
 
-use super::{StoryPosition, command_callback, final_score, is_built_in_lesson, is_welcome_step};
+use super::{StoryPosition, command_callback, final_score, is_welcome_step};
 use crate::browser::host::scroll_into_view;
+use crate::course::is_built_in_lesson;
 use crate::phases::{PhaseSentence, current_caption};
 use crate::phrase;
 use crate::stage::prose;
@@ -39,9 +40,17 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
 
 /// Explains what has become of the story now that the user has acted.
 fn render_departure(page: &PageHandle) -> Html {
-    let is_on_hold = page.run.with_player(|player| player.takeover_time().is_some());
+    let explanation = page.run.with_player(|player| {
+        if player.preempted_action_time().is_some() {
+            // The reader has done what the story does next, as the first screen invites them to.
+            phrase::StoryOwnRun
+        } else if player.takeover_time().is_some() {
+            phrase::StoryLeft
+        } else {
+            phrase::StoryChanged
+        }
+    });
     let hides_second_run = page.run.with_player(|player| player.is_comparison_on_hold());
-    let explanation = if is_on_hold { phrase::StoryLeft } else { phrase::StoryChanged };
 
     html! {
         <p>
@@ -61,10 +70,9 @@ pub(super) fn note_text(page: &PageHandle) -> Option<String> {
     })
 }
 
-/// The stories that the gallery suggests after this one.
-pub(super) fn related_stories(page: &PageHandle) -> Vec<&'static Entry> {
-    let Some(entry) = page.run.with_player(|player| player.built_in()) else { return Vec::new() };
-    entry.next.iter().filter_map(|slug| gallery::find(slug)).collect()
+/// The story that the gallery relates to this one.
+pub(super) fn related_story(page: &PageHandle) -> Option<&'static Entry> {
+    page.run.with_player(|player| player.built_in()?.related())
 }
 
 /// The text of a screen that has no note of its own.
@@ -96,7 +104,7 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
             (verdicts.collect(), Html::default())
         }
     };
-    let is_takeaway = position.is_at_end() && answered_questions.is_empty() && !tasks(page).is_empty();
+    let is_takeaway = position.is_at_end && answered_questions.is_empty() && !tasks(page).is_empty();
 
     html! {
         <>
@@ -319,16 +327,13 @@ pub(super) fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
     })
 }
 
-/// Renders the score, tasks and related stories of the last step.
+/// Renders the score, tasks and related story of the last step.
 fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
-    if !position.is_at_end() {
+    if !position.is_at_end {
         return Html::default();
     }
 
     let tasks = tasks(page);
-    // The first related story is left to the primary button.
-    let other_stories = related_stories(page).into_iter().skip(1);
-
     html! {
         <>
             if let Some(score) = final_score(page) {
@@ -340,7 +345,7 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
                     <ul>{ for tasks.into_iter().map(|(index, text)| task_button(page, index, text)) }</ul>
                 </div>
             }
-            { for other_stories.map(|entry| related_story_button(page, entry)) }
+            { related_story(page).map(|entry| related_story_button(page, entry)) }
         </>
     }
 }

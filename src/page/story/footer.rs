@@ -1,25 +1,39 @@
 //! The row of buttons at the bottom of the story. The primary button is one element that never moves.
 
+use monscope_core::lesson::outline::{LearnEntry, story_after};
 use monscope_core::lesson::{Command, Phase};
-use monscope_core::scenario::gallery::GALLERY;
-use monscope_core::text::{LocalizedText, Phrase};
+use monscope_core::player::Player;
+use monscope_core::text::Phrase;
 use yew::prelude::*;
 
-use super::course::CoursePosition;
 use super::recorder::ProgressRecorder;
-use super::{StoryPosition, command_callback, content, course, hides_controls, is_welcome_step, list, on_show_list};
+use super::{StoryPosition, command_callback, content, hides_controls, is_welcome_step};
+use crate::course::next::{CoursePosition, Destination, follows_path};
 use crate::phrase;
-use crate::state::{Change, PageHandle, SANDBOX_START, sandbox_scenario};
+use crate::state::{Change, PageHandle};
 use crate::widgets::step_buttons;
 
-pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePosition>) -> Html {
+/// The label and the handler of the primary button.
+type PrimaryAction = (String, Callback<MouseEvent>);
+
+pub(super) fn view(
+    page: &PageHandle,
+    position: &StoryPosition,
+    placement: Option<&CoursePosition>,
+    path_destination: Option<&Destination>,
+) -> Html {
     let lang = page.lang;
     let extra = html! { <>{ secondary_control(page, position) }<ProgressRecorder position={position.clone()} /></> };
 
     if position.follows_script() {
         let can_go_back = position.is_after_first_step() || position.is_in_transition;
         let on_back = can_go_back.then(|| command_callback(page, Command::Back));
-        let main = primary_action(page, position, placement).map(|(label, onclick)| (label.text(lang), Some(onclick)));
+        let action = if position.is_at_end {
+            final_action(page, placement, path_destination)
+        } else {
+            step_action(page, position)
+        };
+        let main = action.map(|(label, onclick)| (label, Some(onclick)));
         return step_buttons(lang, on_back, main, extra);
     }
 
@@ -34,16 +48,8 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Optio
     }
 }
 
-/// Returns the label and handler of the primary button, if there is one.
-fn primary_action(
-    page: &PageHandle,
-    position: &StoryPosition,
-    placement: Option<&CoursePosition>,
-) -> Option<(LocalizedText, Callback<MouseEvent>)> {
-    if position.is_at_end() {
-        return Some(final_step_action(page, placement));
-    }
-
+/// Returns the primary button before the last step, if there is one.
+fn step_action(page: &PageHandle, position: &StoryPosition) -> Option<PrimaryAction> {
     let phrase = match position.phase {
         Phase::Question(_) if page.is_presenting => phrase::QuestionReveal,
         // Show no button at a question, so that a late click meant for "Skip ahead" cannot reveal the answer.
@@ -51,33 +57,38 @@ fn primary_action(
         _ if position.is_advancing => phrase::StorySkip,
         _ => phrase::StoryContinue,
     };
-    Some((phrase.into(), command_callback(page, Command::Next)))
+    Some((page.lang.owned(phrase), command_callback(page, Command::Next)))
 }
 
-/// Returns the label and handler of the primary button on the last step.
-fn final_step_action(page: &PageHandle, placement: Option<&CoursePosition>) -> (LocalizedText, Callback<MouseEvent>) {
-    if let Some(title) = placement.and_then(|placement| placement.next_title.as_ref()) {
-        return (phrase::LessonNext.with("title", title), page.callback(|page, _| course::open_next(page)));
+/// Returns the primary button on the last step. There is none while the path is being fetched.
+fn final_action(
+    page: &PageHandle,
+    placement: Option<&CoursePosition>,
+    path_destination: Option<&Destination>,
+) -> Option<PrimaryAction> {
+    let destination = if follows_path(page) { Some(path_destination?.clone()) } else { next_in_order(page, placement) };
+    Some(match destination {
+        Some(destination) => (destination.label(page.lang), destination.on_click(page)),
+        None => (page.lang.owned(phrase::StoryRestart), command_callback(page, Command::GoTo(0))),
+    })
+}
+
+/// Returns what follows off the path: the next lesson of the same course, or the next built-in story.
+fn next_in_order(page: &PageHandle, placement: Option<&CoursePosition>) -> Option<Destination> {
+    let story = page.run.with_player(Player::built_in);
+    let next_entry = match placement {
+        Some(placement) => placement.next_lesson.clone(),
+        None => story.and_then(story_after).map(LearnEntry::Story),
+    };
+    if let Some(entry) = next_entry {
+        return Some(Destination::Entry(entry));
+    }
+    if !can_navigate(page) {
+        return None;
     }
 
-    // Since no lesson follows, a lesson that has a place in a course is its last.
-    let is_last_lesson = placement.is_some();
-    let is_last_story = page.run.with_player(|player| player.built_in()) == GALLERY.last();
-    if can_navigate(page) && (is_last_lesson || is_last_story) {
-        let label = phrase::LessonNext.with("title", page.lang.text(phrase::NavSandbox));
-        return (label, page.callback(|page, _| page.open(sandbox_scenario(), SANDBOX_START)));
-    }
-
-    if let Some(entry) = content::related_stories(page).first().copied() {
-        let label = phrase::StoryNextTitle.with("title", page.lang.translate_built_in(entry.headline()));
-        return (label, page.callback(move |page, _| page.open_built_in(entry)));
-    }
-
-    if can_navigate(page) {
-        (phrase::LearnAll.into(), on_show_list(page))
-    } else {
-        (phrase::StoryRestart.into(), command_callback(page, Command::GoTo(0)))
-    }
+    let is_last_of_series = placement.is_some() || story.is_some();
+    Some(if is_last_of_series { Destination::Sandbox } else { Destination::List })
 }
 
 /// Whether the footer may lead to another mode of the page.
@@ -98,7 +109,7 @@ fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
     }
 
     if is_welcome_step(page, position) {
-        return list::primer_link(page);
+        return Html::default();
     }
 
     let story = page.run.story();
@@ -109,15 +120,15 @@ fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
     }
 
     // The tasks take the place of exploring.
-    let offers_tasks = position.is_at_end() && !content::tasks(page).is_empty();
+    let offers_tasks = position.is_at_end && !content::tasks(page).is_empty();
     if story.has_questions() && page.parts.has_all() && !offers_tasks {
         return explore_button(page);
     }
-    if is_note && !story.has_questions() && !position.is_at_end() {
+    if is_note && !story.has_questions() && !position.is_at_end {
         return auto_advance_checkbox(page);
     }
-    if is_note && position.is_at_end() && can_navigate(page) && !content::related_stories(page).is_empty() {
-        return text_button(page, phrase::LearnAll, on_show_list(page));
+    if is_note && position.is_at_end && can_navigate(page) && content::related_story(page).is_some() {
+        return text_button(page, phrase::LearnAll, Destination::List.on_click(page));
     }
     Html::default()
 }

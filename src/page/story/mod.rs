@@ -2,30 +2,28 @@
 
 mod click_guard;
 mod content;
-mod course;
 mod effects;
 mod footer;
 mod list;
 mod practice;
 mod presenter;
 mod recorder;
+mod ways_in;
 
 use monscope_core::lesson::screens::Screen;
 use monscope_core::lesson::{Command, Lesson, Phase, TaskStatus, answer_labels};
 use monscope_core::mon::MonId;
 use monscope_core::text::{Lang, Phrase};
+use monscope_view::page_url::PageUrl;
 use monscope_view::source::Direction;
 use monscope_view::wording::caption::title;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::course::next::{CoursePosition, Destination, use_path_destination, use_placement};
 use crate::state::{Change, FirstScreen, PageHandle, Tool, View, use_page, use_run};
 use crate::widgets::Slider;
-use crate::{panels, phrase};
-use course::{CoursePosition, use_placement};
-pub(crate) use course::{
-    current_lesson, fetch_listed_paths, fetch_topics, is_built_in_lesson, open_lesson, translated_src,
-};
+use crate::{course, panels, phrase};
 pub(crate) use list::Course;
 pub(crate) use practice::PracticeView;
 pub(crate) use presenter::PresenterText;
@@ -38,6 +36,8 @@ struct StoryPosition {
     /// The index of the current screen, which the page calls a step, or `None` before the first.
     step_index: Option<usize>,
     step_count: usize,
+    /// Whether this is the last step, and its question, if any, has been answered.
+    is_at_end: bool,
     /// Whether the run is playing toward the next step.
     is_advancing: bool,
     /// Whether a lesson is between two steps, where neither one's text describes the cluster.
@@ -52,6 +52,7 @@ impl StoryPosition {
             screen: lesson.screen(player).cloned().unwrap_or_default(),
             step_index: lesson.screen_index(player),
             step_count: lesson.screens().len(),
+            is_at_end: lesson.is_at_end(player),
             is_advancing: is_playing && !lesson.is_looping(),
             is_in_transition: !player.scenario().questions.is_empty() && lesson.is_between_steps(player),
         })
@@ -74,14 +75,9 @@ impl StoryPosition {
         self.step_index.is_some_and(|step| step > 0)
     }
 
-    /// Whether this is the last step, and its question, if any, has been answered.
-    fn is_at_end(&self) -> bool {
-        self.step_index.is_some_and(|step| step + 1 == self.step_count) && self.is_note_or_answered()
-    }
-
     /// Whether another step follows, and the story can go there without an answer from the learner.
     fn can_continue(&self) -> bool {
-        self.is_note_or_answered() && !self.is_at_end()
+        self.is_note_or_answered() && !self.is_at_end
     }
 }
 
@@ -97,14 +93,21 @@ fn is_welcome_step(page: &PageHandle, position: &StoryPosition) -> bool {
     page.first_screen == FirstScreen::Reduced && !position.is_after_first_step()
 }
 
+#[derive(PartialEq, Properties)]
+pub(crate) struct StoryProps {
+    /// Returns a link to the standalone page.
+    pub page_url: Callback<PageUrl, Option<String>>,
+}
+
 #[component]
-pub(crate) fn Story() -> Html {
+pub(crate) fn Story(StoryProps { page_url }: &StoryProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let section_ref = use_node_ref();
     let text_ref = use_node_ref();
     let position = StoryPosition::from_page(page);
     let placement = use_placement(page);
+    let path_destination = use_path_destination(page);
     effects::use_playback(page, &position);
     effects::use_answer_events(page, &section_ref);
     effects::use_lesson_attribute(page, &section_ref);
@@ -118,14 +121,19 @@ pub(crate) fn Story() -> Html {
     );
 
     html! {
-        <section {class} part="story" aria-label={page.lang.text(phrase::StoryTitle)} ref={section_ref}>
-            { render_header(page, &position, placement.as_ref()) }
-            <div class="story-text" aria-live="polite" ref={text_ref}>
-                // Without the key, a screen reader would get only the words that differ from the previous step.
-                <key={position.step_index.unwrap_or(0)}>{ content::view(page, &position) }</>
-            </div>
-            { footer::view(page, &position, placement.as_ref()) }
-        </section>
+        <>
+            <section {class} part="story" aria-label={page.lang.text(phrase::StoryTitle)} ref={section_ref}>
+                { render_header(page, &position, placement.as_ref()) }
+                <div class="story-text" aria-live="polite" ref={text_ref}>
+                    // Without the key, a screen reader would get only the words that differ from the previous step.
+                    <key={position.step_index.unwrap_or(0)}>{ content::view(page, &position) }</>
+                </div>
+                { footer::view(page, &position, placement.as_ref(), path_destination.as_ref()) }
+            </section>
+            if page.first_screen == FirstScreen::Reduced && let Some(destination) = &path_destination {
+                { ways_in::view(page, destination, page_url) }
+            }
+        </>
     }
 }
 
@@ -152,7 +160,7 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
                         { lang.text(if is_draft { phrase::EditorReturn } else { phrase::EditorEdit }) }</button>
                 }
                 if has_course && !is_draft {
-                    <button type="button" class="text-button" onclick={on_show_list(page)}>
+                    <button type="button" class="text-button" onclick={Destination::List.on_click(page)}>
                         { lang.text(phrase::LessonAll) }</button>
                 }
             </div>
@@ -195,14 +203,6 @@ fn format_counter(phrase: Phrase, index: usize, total: usize, lang: Lang) -> Str
     phrase.with("n", index as u64 + 1).with("all", total as u64).text(lang)
 }
 
-/// Returns a click handler that pauses the run and shows the Learn list.
-fn on_show_list(page: &PageHandle) -> Callback<MouseEvent> {
-    page.callback(|page, _| {
-        page.run.set_playing(false);
-        page.dispatch(Change::View(View::Lessons));
-    })
-}
-
 fn send_command(page: &PageHandle, command: Command) {
     if let Command::Answer(answer_index) = command
         && let Phase::Question(question_index) = page.run.story().with_lesson(Lesson::screen_phase)
@@ -239,8 +239,7 @@ pub(crate) fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
 /// Returns the learner's score, if the page shows the last step of a lesson.
 pub(crate) fn final_score(page: &PageHandle) -> Option<String> {
     // A presenter reveals the answers to a class, so the score would be misleading.
-    let is_shown =
-        page.run.story().has_questions() && !page.is_presenting && StoryPosition::from_page(page).is_at_end();
+    let is_shown = page.run.story().has_questions() && !page.is_presenting && StoryPosition::from_page(page).is_at_end;
     if !is_shown {
         return None;
     }

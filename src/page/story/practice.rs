@@ -15,6 +15,7 @@ use super::{click_guard, content, effects};
 use crate::browser::host::scroll_into_view;
 use crate::browser::{site, use_element};
 use crate::code::{DecisionView, Listing, variable_table};
+use crate::course::next::{Destination, follows_path, use_path_destination};
 use crate::phrase;
 use crate::stage::svg;
 use crate::state::{Change, Dialog, Effort, PageHandle, use_page, use_run};
@@ -28,6 +29,7 @@ pub(crate) fn PracticeView() -> Html {
     let text_ref = use_node_ref();
     let step = use_run(run, |run| run.practice(|practice, _| practice.bookmark().to_owned()).unwrap_or_default());
     effects::use_scrolling(&text_ref, step.clone());
+    let path_destination = use_path_destination(page);
 
     let decision = run.practice(|practice, _| practice.decision()).flatten();
     use_element(&section_ref, step.clone(), {
@@ -41,8 +43,10 @@ pub(crate) fn PracticeView() -> Html {
         }
     });
 
-    run.practice(|practice, player| render_section(page, practice, player, step, &section_ref, &text_ref))
-        .unwrap_or_default()
+    let render = |practice: &Practice, player: &Player| {
+        render_section(page, practice, player, step, path_destination, &section_ref, &text_ref)
+    };
+    run.practice(render).unwrap_or_default()
 }
 
 /// `step` identifies the current question, its feedback or the results.
@@ -51,6 +55,7 @@ fn render_section(
     practice: &Practice,
     player: &Player,
     step: String,
+    path_destination: Option<Destination>,
     section_ref: &NodeRef,
     text_ref: &NodeRef,
 ) -> Html {
@@ -90,7 +95,7 @@ fn render_section(
                 }
                 <key={step}>{ body }</>
             </div>
-            { render_footer(page, practice, verdict.is_some()) }
+            { render_footer(page, practice, verdict.is_some(), path_destination) }
         </section>
     }
 }
@@ -106,13 +111,19 @@ fn render_feedback(page: &PageHandle, verdict: &Verdict, decision: &Event) -> Ht
     html! { <>{ content::verdict_box(page, verdict) }{ folded_code }</> }
 }
 
-fn render_footer(page: &PageHandle, practice: &Practice, is_answered: bool) -> Html {
+fn render_footer(
+    page: &PageHandle,
+    practice: &Practice,
+    is_answered: bool,
+    path_destination: Option<Destination>,
+) -> Html {
     let lang = page.lang;
-    let button = |label, command| Some((label, command_callback(page, command)));
+    let button = |label, command| Some((lang.owned(label), command_callback(page, command)));
     let shows_results = practice.decision().is_none();
     let (main, secondary) = if shows_results {
-        let share_button = site::app_url().map(|_| (phrase::PracticeShare, page.on_single_click(open_share_dialog)));
-        (Some((phrase::TaskRetry, page.on_single_click(retry))), share_button)
+        let share_button =
+            site::app_url().map(|_| (lang.owned(phrase::PracticeShare), page.on_single_click(open_share_dialog)));
+        (final_action(page, path_destination), share_button)
     } else if is_answered {
         (button(phrase::StoryContinue, PracticeCommand::Continue), None)
     } else if page.is_presenting {
@@ -123,12 +134,23 @@ fn render_footer(page: &PageHandle, practice: &Practice, is_answered: bool) -> H
 
     let extra = html! {
         if let Some((label, onclick)) = secondary {
-            <button type="button" class="text-button" {onclick}>{ lang.text(label) }</button>
+            <button type="button" class="text-button" {onclick}>{ label }</button>
         }
     };
     let on_back = practice.can_go_back().then(|| command_callback(page, PracticeCommand::Back));
-    let main = main.map(|(label, onclick)| (lang.owned(label), Some(onclick)));
+    let main = main.map(|(label, onclick)| (label, Some(onclick)));
     step_buttons(lang, on_back, main, extra)
+}
+
+/// Returns the label and handler of the primary button below the results.
+fn final_action(page: &PageHandle, path_destination: Option<Destination>) -> Option<(String, Callback<MouseEvent>)> {
+    if !follows_path(page) {
+        return Some((page.lang.owned(phrase::TaskRetry), page.on_single_click(retry)));
+    }
+
+    let destination = path_destination?;
+    let label = destination.label(page.lang);
+    Some((label, page.on_single_click(move |page| destination.open(page))))
 }
 
 fn open_share_dialog(page: &PageHandle) {
@@ -187,6 +209,12 @@ fn render_results(page: &PageHandle, score: &str, missed_rules: &[[String; 3]]) 
             } else {
                 <h2 class="story-label">{ page.lang.text(phrase::PracticeMissed) }</h2>
                 <ul class="missed">{ for missed_rules.iter().map(render_rule) }</ul>
+            }
+            // On the path, the primary button leads on.
+            if follows_path(page) {
+                <button type="button" class="line retry" onclick={page.on_single_click(retry)}>
+                    { page.lang.text(phrase::TaskRetry) }
+                </button>
             }
         </>
     }

@@ -4,7 +4,8 @@ use monscope_view::episodes::EpisodeText;
 use yew::prelude::*;
 
 use super::content::render_transition;
-use crate::panels::why::{conclusion_box, use_refresh};
+use crate::panels::conclusion::{conclusion_box, offer};
+use crate::panels::why::use_refresh;
 use crate::state::use_page;
 use crate::widgets::translatable;
 
@@ -26,7 +27,7 @@ pub(crate) fn PresenterText() -> Html {
             <div class="story-text">
                 if let Some((title, conclusion)) = conclusion {
                     <p>{ translatable(title) }</p>
-                    { conclusion_box(page, &conclusion, None) }
+                    { conclusion_box(page, &conclusion, offer(page).as_ref(), None) }
                 } else {
                     { render_transition(page) }
                 }

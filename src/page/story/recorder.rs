@@ -3,7 +3,8 @@
 use monscope_core::lesson::{Lesson, Phase, TaskStatus};
 use yew::prelude::*;
 
-use super::{StoryPosition, course};
+use super::StoryPosition;
+use crate::course;
 use crate::state::{Effort, PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
@@ -31,7 +32,7 @@ fn record_progress(page: &PageHandle, position: &StoryPosition) {
 
     // An embedded story with no link to the Learn list stores nothing on the host site.
     let may_store = page.parts.has_top_bar() || page.run.story().has_questions();
-    if position.is_at_end()
+    if position.is_at_end
         && may_store
         && let Some(id) = course::entry_id(page)
     {

@@ -1,8 +1,8 @@
 //! Starts simulations of the user's cluster, and labels them as such.
 
 use monscope_core::mon::Time;
-use monscope_core::scenario::{Origin, Scenario, parse};
-use monscope_diagnosis::troubleshoot::{Simulation, cluster_key};
+use monscope_core::scenario::{Scenario, parse};
+use monscope_diagnosis::troubleshoot::Simulation;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -15,12 +15,7 @@ use crate::state::{Change, PageHandle, View, use_page};
 
 /// Whether the run on the stage is a simulation of the user's cluster.
 pub(crate) fn is_simulating(page: &PageHandle) -> bool {
-    page.view == View::Run && page.run.with_player(|player| is_real_cluster(page, player.scenario()))
-}
-
-/// Whether a scenario was imported from a real cluster, or made from its logs.
-pub(crate) fn is_real_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
-    scenario.origin != Origin::Written || page.case.derived_cluster_keys.contains(&cluster_key(scenario))
+    page.view == View::Run && page.run.with_player(|player| page.case.is_real_cluster(player.scenario()))
 }
 
 /// Whether the loaded scenario was derived from the open case.

@@ -23,7 +23,7 @@ use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, View, use_page};
 use super::widgets::{icon_button, with_code};
 use crate::phrase;
-pub(crate) use banner::{SimulationBanner, is_real_cluster, is_simulating, run_belongs_to_case};
+pub(crate) use banner::{SimulationBanner, is_simulating, run_belongs_to_case};
 pub(crate) use handover::confirm_reload;
 pub(crate) use intake::{open_transfer, prepare_document};
 pub(crate) use lifecycle::{opens_report, use_case};

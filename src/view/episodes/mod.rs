@@ -21,6 +21,7 @@ use crate::phrase;
 use crate::wording::names::Names;
 pub use conclusion::ConclusionText;
 pub(crate) use faults::describe_faults;
+pub(crate) use title::commands_label;
 pub use title::repair_label;
 pub use votes::{VoteRow, round_title, vote_rows};
 

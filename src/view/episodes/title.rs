@@ -73,7 +73,12 @@ impl Names<'_> {
 
 /// Describes the repair as a command, such as "Heal a–b; restart mon.c".
 pub fn repair_label(episodes: &Episodes, player: &Player, lang: Lang) -> Option<String> {
-    let mut actions = episodes.repair(player).to_vec();
+    commands_label(episodes.repair(player), player, lang)
+}
+
+/// Describes actions as one command. Returns `None` if there are none.
+pub(crate) fn commands_label(actions: &[Action], player: &Player, lang: Lang) -> Option<String> {
+    let mut actions = actions.to_vec();
     actions.dedup_by(|next, previous| merge(previous, next));
 
     let names = Names { player, lang };

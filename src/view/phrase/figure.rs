@@ -63,5 +63,5 @@ monscope_core::phrases! {
     ClickInSequence = "the sequence view has no monitors to click; replace `*` with a name, or change `view`",
     ClickUnreachable = "a click never applies `{action}`, because `{earlier}` is always possible; put `{earlier}` last",
     PrimerTitle = "How Ceph monitors elect a leader",
-    PrimerDetail = "Start here: an article with interactive figures",
+    PrimerDetail = "An article with interactive figures",
 }

@@ -1,4 +1,4 @@
-//! The result of a solved task.
+//! The result of a solved task, and what to try next.
 
 monscope_core::phrases! {
     TaskReached = "The goal was reached {span} after {action}.",
@@ -6,4 +6,5 @@ monscope_core::phrases! {
     TaskReachedAllBlocked = "The goal was reached {span} after {action}. Map updates were blocked the whole time.",
     TaskReachedBlocked = "The goal was reached {span} after {action}. In that time, map updates were blocked for \
         {blocked}.",
+    SuggestPartition = "Partition {mon} from the others",
 }

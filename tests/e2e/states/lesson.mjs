@@ -40,7 +40,7 @@ export const STATES = [
     name: "the end of a lesson",
     part: ".story",
     search: `${LESSON}&t=81000&autoplay=0`,
-    enter: (page) => lessonOf(page).button("Next: The probing state").waitFor(),
+    enter: (page) => lessonOf(page).button(/^Next: /).waitFor(),
   },
   {
     name: "a task",
@@ -58,7 +58,7 @@ export const STATES = [
     async enter(page) {
       await lessonOf(page).button("in 0 to 2 s").click();
       await lessonOf(page).button("All lessons").click();
-      await page.region.getByRole("link", { name: "A monitor with an older release" }).waitFor();
+      await (await page.unfoldStories()).getByRole("link", { name: "A monitor with an older release" }).waitFor();
     },
   },
 ];

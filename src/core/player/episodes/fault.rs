@@ -109,6 +109,13 @@ pub(crate) fn faults_in_force(world: &World) -> Vec<Fault> {
     faults
 }
 
+/// Returns the actions that remove every fault in force.
+pub fn remedies(world: &World) -> Vec<Action> {
+    let mut actions: Vec<Action> = faults_in_force(world).iter().map(Fault::remedy).collect();
+    actions.dedup();
+    actions
+}
+
 fn add_network_faults(world: &World, mons: MonSet, faults: &mut Vec<Fault>) {
     let groups = connected_groups(world, mons);
     if groups.len() > 1 {

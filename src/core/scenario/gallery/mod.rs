@@ -24,8 +24,8 @@ pub struct Entry {
     pub summary: &'static str,
     /// The time shown in the preview image.
     pub(crate) moment: Time,
-    /// The slugs of two follow-up stories: the next one in the order of topics, and a related one.
-    pub next: [&'static str; 2],
+    /// The slug of a story on a related subject.
+    related_slug: &'static str,
     /// The scenario's source text.
     pub text: &'static str,
 }
@@ -34,6 +34,11 @@ impl Entry {
     /// Returns the title to display.
     pub fn headline(&self) -> &'static str {
         display_title(self.title())
+    }
+
+    /// Returns a story on a related subject.
+    pub fn related(&self) -> Option<&'static Self> {
+        find(self.related_slug)
     }
 
     /// Returns the scenario's notes, in order.
@@ -93,7 +98,7 @@ impl Group {
 }
 
 macro_rules! gallery {
-    ($($group:ident { $($slug:literal at $moment:literal then $next1:literal $next2:literal: $line:literal,)+ })+) => {
+    ($($group:ident { $($slug:literal at $moment:literal related $related:literal: $line:literal,)+ })+) => {
         /// All built-in scenarios by group, from the most common situations to the rarest.
         pub const GALLERY: &[Entry] = &[
             $($(Entry {
@@ -101,7 +106,7 @@ macro_rules! gallery {
                 slug: $slug,
                 summary: $line,
                 moment: Time::from_ms($moment),
-                next: [$next1, $next2],
+                related_slug: $related,
                 text: include_str!(concat!($slug, ".txt")),
             },)+)+
         ];
@@ -110,80 +115,60 @@ macro_rules! gallery {
 
 gallery! {
     FirstSteps {
-        "cold-start" at 90 then "leader-dies" "no-majority": "Five monitors find each other and elect a leader.",
-        "leader-dies" at 30_000 then "peon-dies" "leader-cut-off":
-            "The other monitors detect the loss and elect a new leader.",
-        "peon-dies" at 35_000 then "lone-monitor" "quorum-exit-enter":
-            "Four of five are still up, yet map updates are blocked.",
-        "lone-monitor" at 1_000 then "sync" "cold-start": "It needs only its own vote to become the leader.",
+        "cold-start" at 90 related "no-majority": "Five monitors find each other and elect a leader.",
+        "leader-dies" at 30_000 related "leader-cut-off": "The other monitors detect the loss and elect a new leader.",
+        "peon-dies" at 35_000 related "quorum-exit-enter": "Four of five are still up, yet map updates are blocked.",
+        "lone-monitor" at 1_000 related "cold-start": "It needs only its own vote to become the leader.",
     }
     Failures {
-        "no-majority" at 40_000 then "three-vs-four" "even-split":
-            "Two of five monitors keep calling elections, but cannot win.",
-        "three-vs-four" at 32_000 then "paused-leader" "even-split":
-            "A fourth monitor does not help in a second failure.",
-        "paused-leader" at 50_000 then "commit-lost-leader" "leader-dies":
-            "The leader hangs for 3 s, and later for 30 s.",
-        "commit-lost-leader" at 20_300 then "simulated-and-real" "sync":
-            "The peons have accepted an uncommitted update.",
-        "simulated-and-real" at 28_000 then "even-split" "leader-dies":
-            "A leader failure on real Ceph, beside its simulation.",
-        "sync" at 100_500 then "quorum-exit-enter" "latecomer":
-            "A monitor that missed too many commits must synchronize.",
-        "clock-skew" at 16_000 then "two-victories" "paused-leader": "How a wrong clock affects a peon's lease.",
-        "why-majority" at 32_000 then "why-wait-for-all" "minority-cut-off":
+        "no-majority" at 40_000 related "even-split": "Two of five monitors keep calling elections, but cannot win.",
+        "three-vs-four" at 32_000 related "even-split": "A fourth monitor does not help in a second failure.",
+        "paused-leader" at 50_000 related "leader-dies": "The leader hangs for 3 s, and later for 30 s.",
+        "commit-lost-leader" at 20_300 related "sync": "The peons have accepted an uncommitted update.",
+        "simulated-and-real" at 28_000 related "leader-dies": "A leader failure on real Ceph, beside its simulation.",
+        "sync" at 100_500 related "latecomer": "A monitor that missed too many commits must synchronize.",
+        "clock-skew" at 16_000 related "paused-leader": "How a wrong clock affects a peon's lease.",
+        "why-majority" at 32_000 related "minority-cut-off":
             "Without that rule, both sides of a partition elect a leader.",
-        "why-wait-for-all" at 3_000 then "why-voter-grace" "leader-dies":
-            "Without that rule, even a healthy cluster keeps electing.",
-        "why-voter-grace" at 24_430 then "why-admit-outsider" "exit-vs-kill":
+        "why-wait-for-all" at 3_000 related "leader-dies": "Without that rule, even a healthy cluster keeps electing.",
+        "why-voter-grace" at 24_430 related "exit-vs-kill":
             "Without that rule, voters give up just before the victory.",
-        "why-admit-outsider" at 32_000 then "no-majority" "latecomer":
-            "Without that rule, a returning monitor is kept waiting.",
+        "why-admit-outsider" at 32_000 related "latecomer": "Without that rule, a returning monitor is kept waiting.",
     }
     Networks {
-        "even-split" at 24_000 then "minority-cut-off" "joining": "Two against two: neither side can elect a leader.",
-        "minority-cut-off" at 45_000 then "leader-cut-off" "even-split":
-            "Three monitors form a quorum; the other two must wait.",
-        "leader-cut-off" at 40_000 then "broken-link" "minority-cut-off": "The majority elects a new leader.",
-        "broken-link" at 28_000 then "one-way-link" "broken-link-connectivity":
-            "Two monitors keep replacing each other as leader.",
-        "one-way-link" at 28_000 then "wrong-mtu" "broken-link":
-            "A peon receives the leader's messages, but cannot reply.",
-        "wrong-mtu" at 30_000 then "broken-link-connectivity" "one-way-link":
-            "Small messages get through, but large ones are dropped.",
+        "even-split" at 24_000 related "joining": "Two against two: neither side can elect a leader.",
+        "minority-cut-off" at 45_000 related "even-split": "Three monitors form a quorum; the other two must wait.",
+        "leader-cut-off" at 40_000 related "minority-cut-off": "The majority elects a new leader.",
+        "broken-link" at 28_000 related "broken-link-connectivity": "Two monitors keep replacing each other as leader.",
+        "one-way-link" at 28_000 related "broken-link": "A peon receives the leader's messages, but cannot reply.",
+        "wrong-mtu" at 30_000 related "one-way-link": "Small messages get through, but large ones are dropped.",
     }
     Membership {
-        "new-cluster" at 20 then "joining" "cold-start": "The first leader commits the first monmap.",
-        "joining" at 20_050 then "remove" "even-split": "Four monitors tolerate no more failures than three.",
-        "remove" at 25_000 then "too-old" "joining": "The leader commits its own removal from the monmap.",
-        "quorum-exit-enter" at 20_000 then "exit-vs-kill" "latecomer":
-            "What the quorum exit and quorum enter commands do.",
-        "exit-vs-kill" at 13_000 then "latecomer" "quorum-exit-enter": "A planned exit and a crash, side by side.",
-        "latecomer" at 20_050 then "why-majority" "old-proposal": "How it gets back into the quorum.",
-        "too-old" at 15_000 then "clock-skew" "latecomer": "The cluster rejects a monitor that runs an older release.",
+        "new-cluster" at 20 related "cold-start": "The first leader commits the first monmap.",
+        "joining" at 20_050 related "even-split": "Four monitors tolerate no more failures than three.",
+        "remove" at 25_000 related "joining": "The leader commits its own removal from the monmap.",
+        "quorum-exit-enter" at 20_000 related "latecomer": "What the quorum exit and quorum enter commands do.",
+        "exit-vs-kill" at 13_000 related "quorum-exit-enter": "A planned exit and a crash, side by side.",
+        "latecomer" at 20_050 related "old-proposal": "How it gets back into the quorum.",
+        "too-old" at 15_000 related "latecomer": "The cluster rejects a monitor that runs an older release.",
     }
     Strategies {
-        "broken-link-connectivity" at 45_000 then "classic-vs-connectivity" "two-sites":
+        "broken-link-connectivity" at 45_000 related "two-sites":
             "How the connectivity strategy handles a broken link.",
-        "classic-vs-connectivity" at 50_000 then "disallowed-leader" "two-sites":
+        "classic-vs-connectivity" at 50_000 related "two-sites":
             "One broken link: an election storm, or a single election.",
-        "disallowed-leader" at 5_000 then "two-sites" "remove": "How the disallow strategy skips a monitor.",
-        "two-sites" at 60_000 then "strategy-mismatch" "even-split":
-            "A third site decides which data center keeps quorum.",
-        "strategy-mismatch" at 50_000 then "new-cluster" "broken-link-connectivity":
+        "disallowed-leader" at 5_000 related "remove": "How the disallow strategy skips a monitor.",
+        "two-sites" at 60_000 related "even-split": "A third site decides which data center keeps quorum.",
+        "strategy-mismatch" at 50_000 related "broken-link-connectivity":
             "The others ignore a monitor that has an outdated monmap.",
     }
     Rare {
-        "two-victories" at 7_100 then "old-proposal" "broken-link":
-            "One monitor votes twice, and two leaders are elected.",
-        "old-proposal" at 12_050 then "stale-deferral" "latecomer": "A monitor starts with an old epoch in its store.",
-        "stale-deferral" at 17_000 then "late-victory" "two-victories":
-            "A monitor keeps waiting for a candidate that has crashed.",
-        "late-victory" at 220 then "stale-answers" "two-victories": "One duplicated message causes more elections.",
-        "stale-answers" at 21_600 then "timer-while-probing" "stale-deferral":
-            "A peon reports a quorum that no longer exists.",
-        "timer-while-probing" at 6_400 then "late-victory" "leader-cut-off":
-            "An isolated monitor calls an election on its own.",
+        "two-victories" at 7_100 related "broken-link": "One monitor votes twice, and two leaders are elected.",
+        "old-proposal" at 12_050 related "latecomer": "A monitor starts with an old epoch in its store.",
+        "stale-deferral" at 17_000 related "two-victories": "A monitor keeps waiting for a candidate that has crashed.",
+        "late-victory" at 220 related "two-victories": "One duplicated message causes more elections.",
+        "stale-answers" at 21_600 related "stale-deferral": "A peon reports a quorum that no longer exists.",
+        "timer-while-probing" at 6_400 related "leader-cut-off": "An isolated monitor calls an election on its own.",
     }
 }
 

@@ -7,7 +7,7 @@ use monscope_view::share::file_errors;
 
 use super::file;
 use crate::browser::{FetchError, fetch_latest, scripts};
-use crate::{phrase, story};
+use crate::{course, phrase};
 
 pub(super) struct Course {
     /// The lessons as Learn lists them.
@@ -27,8 +27,8 @@ struct LessonFile {
 impl Course {
     /// The error names the first file that could not be loaded. Only a translation may be missing.
     pub(super) async fn fetch(open_lesson: Option<&LessonPath>, lang: Lang) -> Result<Self, String> {
-        let listed_paths = story::fetch_listed_paths(open_lesson, lang).await?;
-        let topics_text = story::fetch_topics(&listed_paths).await?;
+        let listed_paths = course::fetch_listed_paths(open_lesson, lang).await?;
+        let topics_text = course::fetch_topics(&listed_paths).await?;
 
         let mut paths = Vec::new();
         for listed_path in &listed_paths {

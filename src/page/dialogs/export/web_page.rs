@@ -18,7 +18,7 @@ use crate::browser::{fetch_latest, site};
 use crate::dialogs::share;
 use crate::navigation::current_mode;
 use crate::state::{Change, Notice, PageHandle, View};
-use crate::{phrase, story};
+use crate::{course, phrase};
 
 const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; \
     style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
@@ -59,7 +59,7 @@ pub(crate) fn save_web_page(page: &PageHandle) {
     page.dispatch(Change::CloseMenu);
     page.dispatch(Change::CloseDialog);
     page.notify(false, page.lang.plain(phrase::ExportWebPageBusy));
-    spawn_local(download(page.clone(), content, story::current_lesson(page)));
+    spawn_local(download(page.clone(), content, course::current_lesson(page)));
 }
 
 /// Builds and downloads the file, and reports the outcome in a notification.

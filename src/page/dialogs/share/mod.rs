@@ -23,7 +23,7 @@ use crate::browser::host::{SelectionDirection, select_text, set_scroll_left};
 use crate::browser::{address, icon, site, use_element};
 use crate::state::{Change, Dialog, Menu, PageHandle, View, use_page};
 use crate::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
-use crate::{navigation, phrase, story, troubleshoot};
+use crate::{course, navigation, phrase, troubleshoot};
 
 pub(crate) use embed::EmbedDialog;
 
@@ -38,7 +38,7 @@ pub(crate) fn shared(page: &PageHandle, opening: Opening) -> Shared {
 
 /// Calls `read` with what the user has on screen.
 pub(super) fn with_sender<T>(page: &PageHandle, read: impl Fn(&Sender<'_>) -> T) -> T {
-    let is_course_lesson = story::is_built_in_lesson(page);
+    let is_course_lesson = course::is_built_in_lesson(page);
     page.run.story().with_lesson(|lesson, player| {
         let read_with = |draft: Option<&Draft>| read(&Sender { player, lesson, draft, is_course_lesson });
         let read_draft = |draft: &Draft| read_with(Some(draft));

@@ -10,9 +10,9 @@ use yew::prelude::*;
 
 use super::{has_scenario, shows_real_cluster};
 use crate::browser::host::focus;
+use crate::phrase;
 use crate::state::case::CaseChange;
 use crate::state::{Change, Dialog, PageHandle, View};
-use crate::{phrase, troubleshoot};
 
 /// Returns what sharing the current view reveals, or `None` if it does not show a real cluster.
 fn disclosure(page: &PageHandle, shared: &Shared) -> Option<Disclosure> {
@@ -25,7 +25,7 @@ fn disclosure(page: &PageHandle, shared: &Shared) -> Option<Disclosure> {
     }
 
     let is_private_draft = page.is_draft_private() && (page.is_editing() || page.is_previewing_draft());
-    let is_derived = page.run.with_player(|player| troubleshoot::is_real_cluster(page, player.scenario()));
+    let is_derived = page.run.with_player(|player| page.case.is_real_cluster(player.scenario()));
     shared.disclosure(is_private_draft || is_derived)
 }
 

@@ -9,8 +9,8 @@ use monscope_core::text::Lang;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use crate::course;
 use crate::state::PageHandle;
-use crate::story::course;
 
 #[derive(Clone)]
 pub(super) struct LessonList {

@@ -4,7 +4,8 @@ mod item;
 mod lessons;
 mod thumbnail;
 
-use monscope_core::lesson::outline::LearnEntry;
+use monscope_core::lesson::outline::{LearnEntry, ListedLesson};
+use monscope_core::lesson::{LearningPath, Progress};
 use monscope_core::text::Phrase;
 use monscope_view::learn::article::Article;
 use monscope_view::page_url::PageUrl;
@@ -18,10 +19,15 @@ use super::effects::focus_story;
 use crate::browser::host::{SelectionDirection, focus, select_text, shadow_root};
 use crate::browser::keys::plain_key;
 use crate::browser::{confirm, has_coarse_pointer};
+use crate::course::next::Destination;
+use crate::course::{entry_id, is_built_in};
 use crate::phrase;
 use crate::state::{Change, PageHandle, RunHandle, View, use_page};
-pub(super) use item::primer_link;
+pub(super) use item::article_target;
 use item::{ItemContext, Level};
+
+/// The search field, and then each entry's link and the summary of its stories. Folded stories are skipped.
+const ARROW_KEY_STOPS: &str = "input, summary, li > :is(a, button):not(details:not([open]) *)";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct CourseProps {
@@ -56,8 +62,9 @@ pub(crate) fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
     let first_article_url = if is_waiting { None } else { articles.first().map(|(_, url)| url.clone()) };
     let status = if topics.is_empty() { empty_list_status(&course, &articles) } else { None };
     let article_list = render_articles(page, articles);
-    let current_id = super::course::entry_id(page);
-    let context = ItemContext { page, page_url, on_home, progress: &progress, current_id };
+    let path = listed_path(page, &course.lessons);
+    let next_id = path.as_ref().and_then(|path| path.next(&progress, None)).map(LearnEntry::id);
+    let context = ItemContext { page, page_url, on_home, progress: &progress, current_id: entry_id(page), next_id };
 
     let on_retry = {
         let heading = heading.clone();
@@ -97,6 +104,9 @@ pub(crate) fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
                 if !course.lessons.is_empty() {
                     <p>{ lang.text(phrase::LearnIntro) }</p>
                 }
+                if let Some(path) = &path {
+                    { render_path(page, path, &progress) }
+                }
             }
             if let Some(error) = &course.error {
                 <p>
@@ -131,6 +141,36 @@ fn exported_topics(page: &PageHandle, exported_entry: Option<&LearnEntry>) -> Ve
     }
 }
 
+/// Returns the path, if the list has the built-in course.
+fn listed_path(page: &PageHandle, lessons: &[ListedLesson]) -> Option<LearningPath> {
+    let first_lesson = lessons.first()?;
+    is_built_in(&first_lesson.path, page.lang).then(|| LearningPath::new(lessons))
+}
+
+/// Renders the progress of the whole path, and a button that continues it.
+fn render_path(page: &PageHandle, path: &LearningPath, progress: &Progress) -> Html {
+    let lang = page.lang;
+    let finished_count = path.finished_count(progress);
+    let total_count = path.entries().len();
+    let label = phrase::LearnPathCount.with("n", finished_count as u64).with("all", total_count as u64);
+    let next_entry = path.next(progress, None).filter(|entry| !item::awaits_title(entry));
+    let destination = next_entry.cloned().map(Destination::Entry);
+
+    html! {
+        <p class="path">
+            <label>
+                { label.text(lang) }
+                <progress value={finished_count.to_string()} max={total_count.to_string()} />
+            </label>
+            if let Some(destination) = destination {
+                <button type="button" class="solid" onclick={destination.clone().on_click(page)}>
+                    { destination.label(lang) }
+                </button>
+            }
+        </p>
+    }
+}
+
 fn update_query(page: &PageHandle, event: InputEvent) {
     if let Some(search_field) = event.target_dyn_into::<HtmlInputElement>() {
         page.dispatch(Change::Search(search_field.value()));
@@ -159,7 +199,7 @@ fn open_first_result(
         } else if let Some(url) = &article_url
             && let Some(window) = web_sys::window()
         {
-            let _ = window.open_with_url_and_target_and_features(url, item::article_target(page), "noopener");
+            let _ = window.open_with_url_and_target_and_features(url, article_target(page), "noopener");
         }
     })
 }
@@ -230,8 +270,7 @@ fn on_key(event: KeyboardEvent) {
     let Some(key) = plain_key(&event) else { return };
     let Some(target) = event.target_dyn_into::<Element>() else { return };
     let Ok(Some(list)) = target.closest(".learn") else { return };
-    // The search field comes first, and then the link of each entry.
-    let Ok(focusable_nodes) = list.query_selector_all("input, li > :not(ul)") else { return };
+    let Ok(focusable_nodes) = list.query_selector_all(ARROW_KEY_STOPS) else { return };
     let focusable_at = |index: u32| focusable_nodes.item(index)?.dyn_into::<Element>().ok();
     let focused_index =
         (0..focusable_nodes.length()).find(|index| focusable_at(*index).as_ref() == Some(&target)).unwrap_or(0);

@@ -32,6 +32,7 @@ mod snippets;
 mod stage;
 mod stopped_runs;
 mod story_verdicts;
+mod suggestions;
 mod timeline;
 mod timeline_scale;
 mod transitions;

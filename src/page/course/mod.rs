@@ -1,63 +1,30 @@
-//! Finds and fetches the lessons of a course.
+//! Finds, fetches and opens the lessons of a course, and chooses what follows one.
+
+pub(crate) mod entry;
+pub(crate) mod next;
 
 use monscope_core::input::read;
-use monscope_core::lesson::{LessonPath, lesson_names};
+use monscope_core::lesson::outline::LearnEntry;
+use monscope_core::lesson::{Lesson, LessonPath, lesson_names};
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Lang;
 use monscope_view::page_url::PageUrl;
 use monscope_view::session::Command;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{Url, window};
-use yew::prelude::*;
 
-use super::StoryPosition;
 use crate::browser::{FetchError, fetch_latest, fetch_text, scripts, site};
 use crate::phrase;
 use crate::state::{Change, PageHandle};
-use crate::widgets::use_loaded;
-
-/// The position of the open lesson in its course.
-#[derive(Clone, PartialEq)]
-pub(super) struct CoursePosition {
-    pub(super) index: usize,
-    pub(super) lesson_count: usize,
-    pub(super) next_title: Option<String>,
-}
-
-/// Returns the position of the open lesson in its course, once that has been fetched.
-#[hook]
-pub(super) fn use_placement(page: &PageHandle) -> Option<CoursePosition> {
-    use_loaded((current_lesson(page), page.lang), fetch_placement).flatten()
-}
-
-async fn fetch_placement((path, lang): (Option<LessonPath>, Lang)) -> Option<CoursePosition> {
-    let path = path?;
-    let lessons = fetch_index(&path).await.ok()?;
-    let index = lessons.iter().position(|lesson| *lesson == path)?;
-
-    let next_title = match lessons.get(index + 1) {
-        Some(next_lesson) => {
-            // Ignore a load error here. The button for the next lesson reports it when clicked.
-            let scenario = fetch_lesson(next_lesson, lang).await.ok();
-            Some(lesson_title(next_lesson, scenario.as_ref(), lang))
-        }
-        None => None,
-    };
-    Some(CoursePosition { index, lesson_count: lessons.len(), next_title })
-}
-
-/// Returns the lesson's title, or its file name if it has no title or could not be loaded.
-pub(super) fn lesson_title(path: &LessonPath, scenario: Option<&Scenario>, lang: Lang) -> String {
-    let title = scenario.map_or("", |scenario| scenario.title_in(lang));
-    if title.is_empty() { path.name.clone() } else { title.to_owned() }
-}
 
 pub(crate) fn current_lesson(page: &PageHandle) -> Option<LessonPath> {
     LessonPath::parse(&page.run.src()?)
 }
 
-/// Returns the id of the open lesson or built-in story in the Learn list.
-pub(super) fn entry_id(page: &PageHandle) -> Option<String> {
+/// Returns the id of the open lesson, built-in story or exercise in the Learn list.
+pub(crate) fn entry_id(page: &PageHandle) -> Option<String> {
+    if page.run.exercise_seed().is_some() {
+        return Some(LearnEntry::Exercise.id());
+    }
     match current_lesson(page) {
         Some(path) => Some(path.url()),
         None => page.run.with_player(|player| Some(player.built_in()?.slug.to_owned())),
@@ -70,7 +37,7 @@ fn absolute_url(url: &str) -> Option<String> {
 }
 
 /// The built-in course, as a path without a lesson name. It is relative to the document where possible.
-pub(super) fn built_in_path(lang: Lang) -> Option<LessonPath> {
+pub(crate) fn built_in_path(lang: Lang) -> Option<LessonPath> {
     let folder = site::asset_prefix()?;
     let document_folder = absolute_url("./").unwrap_or_default();
     let relative_folder = folder.strip_prefix(&document_folder).unwrap_or(&folder);
@@ -80,14 +47,15 @@ pub(super) fn built_in_path(lang: Lang) -> Option<LessonPath> {
 
 /// Whether the open lesson belongs to the built-in course.
 pub(crate) fn is_built_in_lesson(page: &PageHandle) -> bool {
-    match (current_lesson(page), built_in_path(page.lang)) {
-        (Some(lesson), Some(built_in)) => absolute_url(&lesson.course) == absolute_url(&built_in.course),
-        _ => false,
-    }
+    current_lesson(page).is_some_and(|lesson| is_built_in(&lesson, page.lang))
+}
+
+pub(crate) fn is_built_in(lesson: &LessonPath, lang: Lang) -> bool {
+    built_in_path(lang).is_some_and(|built_in| absolute_url(&lesson.course) == absolute_url(&built_in.course))
 }
 
 /// The URL of the standalone page with this lesson.
-pub(super) fn page_url(lesson: &LessonPath, lang: Lang) -> Option<String> {
+fn page_url(lesson: &LessonPath, lang: Lang) -> Option<String> {
     let folder = site::asset_prefix()?;
     let src = if site::is_single_file() { lesson.url() } else { absolute_url(&lesson.url())? };
     let src = src.strip_prefix(&folder).unwrap_or(&src).to_owned();
@@ -128,7 +96,7 @@ pub(crate) async fn fetch_topics(lessons: &[LessonPath]) -> Result<String, Strin
     }
 }
 
-pub(super) async fn fetch_lesson(path: &LessonPath, lang: Lang) -> Result<Scenario, String> {
+pub(crate) async fn fetch_lesson(path: &LessonPath, lang: Lang) -> Result<Scenario, String> {
     let url = path.url();
     read(&scripts::fetch_scenario(&url, lang).await?).map_err(|error| format!("{url}: {}", error.text(lang)))
 }
@@ -148,7 +116,7 @@ pub(crate) async fn open_lesson(page: PageHandle, path: LessonPath) {
 }
 
 /// Opens a lesson where the learner left it, or at its first step if they have finished it.
-pub(super) fn start_or_resume(page: &PageHandle, scenario: Scenario, src: &str) {
+fn start_or_resume(page: &PageHandle, scenario: Scenario, src: &str) {
     if resume_lesson(page, src) {
         return;
     }
@@ -162,7 +130,7 @@ pub(super) fn start_or_resume(page: &PageHandle, scenario: Scenario, src: &str) 
 }
 
 /// Shows the lesson at `src` as the learner left it on this page. Returns `false` if it has to be opened again.
-pub(super) fn resume_lesson(page: &PageHandle, src: &str) -> bool {
+fn resume_lesson(page: &PageHandle, src: &str) -> bool {
     let is_open = page.run.src().as_deref() == Some(src);
     if !is_open && !page.reopen_latest(|run| run.src.as_deref() == Some(src)) {
         return false;
@@ -170,7 +138,7 @@ pub(super) fn resume_lesson(page: &PageHandle, src: &str) -> bool {
     let progress = page.course_progress();
     let has_progress =
         page.run.story().with_lesson(|lesson, player| progress.has_answers_of(lesson, player.scenario(), Some(src)));
-    if !has_progress || StoryPosition::from_page(page).is_at_end() {
+    if !has_progress || page.run.story().with_lesson(Lesson::is_at_end) {
         if !is_open {
             page.undo();
         }
@@ -180,21 +148,6 @@ pub(super) fn resume_lesson(page: &PageHandle, src: &str) -> bool {
     page.run.show_recording(None);
     page.dispatch(Change::RunLoaded);
     true
-}
-
-/// Opens the lesson after the current one, if there is one.
-pub(super) fn open_next(page: &PageHandle) {
-    let Some(path) = current_lesson(page) else { return };
-    let page = page.clone();
-    spawn_local(async move {
-        let lessons = fetch_index(&path).await.unwrap_or_default();
-        let Some(next_lesson) = lessons.into_iter().skip_while(|lesson| *lesson != path).nth(1) else { return };
-
-        // The user may have opened something else while the index was loading.
-        if current_lesson(&page).as_ref() == Some(&path) {
-            open_lesson(page, next_lesson).await;
-        }
-    });
 }
 
 /// Returns the URL of the lesson at `src` in the language `tag`, if that translation exists.
