@@ -216,7 +216,7 @@ test("`monscope-answer` reports a wrong, a second right and a revealed answer, a
     page.assertNoComplaints();
   }));
 
-test("an author's own course goes on in the order of its lessons.txt", () =>
+test("an author's own course goes on in the order of its lessons.txt, also in the built-in course's folder", () =>
   withPage({ reducedMotion: "reduce" }, async (page) => {
     const lesson = (day) => `title ${day} class\nmonitors 3\nask 5s "Is it ${day}?" "yes"* "no"\nnote 6s "Done."`;
     const files = {
@@ -224,15 +224,17 @@ test("an author's own course goes on in the order of its lessons.txt", () =>
       "second/lesson.en.txt": lesson("Monday"),
       "first/lesson.en.txt": lesson("Tuesday"),
     };
-    for (const [name, body] of Object.entries(files)) {
-      await page.page.route(`**/school/${name}`, (route) => route.fulfill({ body }));
-    }
+    for (const folder of ["school", "course"]) {
+      for (const [name, body] of Object.entries(files)) {
+        await page.page.route(`**/${folder}/${name}`, (route) => route.fulfill({ body }));
+      }
 
-    await page.open("?src=school/second/lesson.en.txt&t=5000");
-    const { story, button } = lessonOf(page);
-    await button("yes").click();
-    await button("Next: Tuesday class").click();
-    await story.getByText("Lesson 2 of 2").waitFor();
+      await page.open(`?src=${folder}/second/lesson.en.txt&t=5000`);
+      const { story, button } = lessonOf(page);
+      await button("yes").click();
+      await button("Next: Tuesday class").click();
+      await story.getByText("Lesson 2 of 2").waitFor();
+    }
   }));
 
 test("guesses are kept across languages, and can be forgotten", () =>

@@ -16,6 +16,8 @@ use crate::browser::{FetchError, fetch_latest, fetch_text, scripts, site};
 use crate::phrase;
 use crate::state::{Change, PageHandle};
 
+const SHIPPED_INDEX: &str = include_str!("../../../www/course/lessons.txt");
+
 pub(crate) fn current_lesson(page: &PageHandle) -> Option<LessonPath> {
     LessonPath::parse(&page.run.src()?)
 }
@@ -47,11 +49,16 @@ pub(crate) fn built_in_path(lang: Lang) -> Option<LessonPath> {
 
 /// Whether the open lesson belongs to the built-in course.
 pub(crate) fn is_built_in_lesson(page: &PageHandle) -> bool {
-    current_lesson(page).is_some_and(|lesson| is_built_in(&lesson, page.lang))
+    current_lesson(page).is_some_and(|lesson| is_in_built_in_course(&lesson, page.lang))
 }
 
-pub(crate) fn is_built_in(lesson: &LessonPath, lang: Lang) -> bool {
+fn is_in_built_in_course(lesson: &LessonPath, lang: Lang) -> bool {
     built_in_path(lang).is_some_and(|built_in| absolute_url(&lesson.course) == absolute_url(&built_in.course))
+}
+
+/// Whether monscope comes with this lesson. A teacher can add their own to the built-in course, or replace it.
+pub(crate) fn is_shipped(lesson: &LessonPath, lang: Lang) -> bool {
+    is_in_built_in_course(lesson, lang) && lesson_names(SHIPPED_INDEX).contains(&lesson.name)
 }
 
 /// The URL of the standalone page with this lesson.

@@ -8,7 +8,7 @@ use monscope_core::player::Player;
 use monscope_core::text::Lang;
 use yew::prelude::*;
 
-use super::{current_lesson, entry, entry_id, fetch_index, fetch_lesson, fetch_listed_paths, fetch_topics};
+use super::{current_lesson, entry, entry_id, fetch_index, fetch_lesson, fetch_listed_paths, fetch_topics, is_shipped};
 use crate::phrase;
 use crate::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
 use crate::widgets::use_loaded;
@@ -60,7 +60,7 @@ pub(crate) fn follows_path(page: &PageHandle) -> bool {
 
 fn shows_own_material(page: &PageHandle) -> bool {
     if page.run.story().has_questions() {
-        return !super::is_built_in_lesson(page);
+        return !current_lesson(page).is_some_and(|lesson| is_shipped(&lesson, page.lang));
     }
     // A story that the reader has acted on is their own run.
     let is_unchanged_story = page.run.story().is_shown() && page.run.with_player(Player::user_action_count) == 0;
@@ -71,7 +71,9 @@ fn shows_own_material(page: &PageHandle) -> bool {
 /// [follows the path](follows_path).
 #[hook]
 pub(crate) fn use_path_destination(page: &PageHandle) -> Option<Destination> {
-    let current_id = entry_id(page);
+    // Practice in a story or lesson does not finish it.
+    let interrupts_entry = page.run.is_practicing() && page.run.exercise_seed().is_none();
+    let current_id = if interrupts_entry { None } else { entry_id(page) };
     // Reading the progress at each render would fetch the course again after each answer.
     let progress = use_memo(current_id.clone(), |_| page.course_progress());
     let request = follows_path(page).then_some(PathRequest { progress, current_id, lang: page.lang });

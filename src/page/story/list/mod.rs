@@ -20,7 +20,7 @@ use crate::browser::host::{SelectionDirection, focus, select_text, shadow_root};
 use crate::browser::keys::plain_key;
 use crate::browser::{confirm, has_coarse_pointer};
 use crate::course::next::Destination;
-use crate::course::{entry_id, is_built_in};
+use crate::course::{entry_id, is_shipped};
 use crate::phrase;
 use crate::state::{Change, PageHandle, RunHandle, View, use_page};
 pub(super) use item::article_target;
@@ -141,10 +141,10 @@ fn exported_topics(page: &PageHandle, exported_entry: Option<&LearnEntry>) -> Ve
     }
 }
 
-/// Returns the path, if the list has the built-in course.
+/// Returns the path, unless a teacher has replaced the course.
 fn listed_path(page: &PageHandle, lessons: &[ListedLesson]) -> Option<LearningPath> {
     let first_lesson = lessons.first()?;
-    is_built_in(&first_lesson.path, page.lang).then(|| LearningPath::new(lessons))
+    is_shipped(&first_lesson.path, page.lang).then(|| LearningPath::new(lessons))
 }
 
 /// Renders the progress of the whole path, and a button that continues it.
