@@ -94,7 +94,7 @@ for (const [name, screen, options] of /** @type {const} */ ([["a laptop", LAPTOP
         "Restart mon.a",
         "Next: Partition mon.a from the others",
         "Next: Heal all",
-        "Next: Quorum exit mon.a",
+        "Next: Run quorum exit on mon.a",
         "Next: Electing a leader",
       ];
       for (const offer of offers) {

@@ -110,7 +110,14 @@ impl Names<'_> {
 
     /// Completes a clause about a proposal or a victory with what it did to the epoch.
     fn caption_with_epoch(&self, clause: Phrase, step: &Step) -> LocalizedText {
-        let phrase = if step.has_raised_epoch { phrase::CaptionRaisedEpoch } else { phrase::CaptionInEpoch };
+        let phrase = if !step.has_raised_epoch {
+            phrase::CaptionInEpoch
+        } else if reason_clause(step.kind).is_some() {
+            // A further round skips an even epoch, which would otherwise look like a missed step.
+            phrase::CaptionNextOddEpoch
+        } else {
+            phrase::CaptionRaisedEpoch
+        };
         phrase.with("what", self.fill_step(clause, step)).with("epoch", u64::from(step.epoch))
     }
 

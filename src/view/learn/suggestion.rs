@@ -8,7 +8,7 @@ use monscope_core::player::episodes::Episode;
 use monscope_core::player::episodes::fault::remedies;
 use monscope_core::scenario::By;
 use monscope_core::sim::Action;
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, Phrase};
 
 use crate::episodes::commands_label;
 use crate::phrase;
@@ -31,15 +31,10 @@ pub fn suggest(episode: &Episode<'_>, player: &Player, lang: Lang) -> Option<Sug
     let remedies = remedies(player.world());
     if !remedies.is_empty() {
         let has_remedy_failed = episode.actions.iter().any(|entry| remedies.contains(&entry.action));
-        return if has_remedy_failed { None } else { as_commands(remedies, player, lang) };
+        return if has_remedy_failed { None } else { with_label(remedies, leader, player, lang) };
     }
 
-    if let Action::Partition { .. } = experiment {
-        // The command, "partition a | b c", would need explaining.
-        let label = phrase::SuggestPartition.with("mon", phrase::Mon.with("mon", name(player, leader))).text(lang);
-        return Some(Suggestion { actions: vec![experiment], label });
-    }
-    as_commands(vec![experiment], player, lang)
+    with_label(vec![experiment], leader, player, lang)
 }
 
 fn untried_experiment(leader: MonId, player: &Player) -> Option<Action> {
@@ -54,7 +49,14 @@ fn untried_experiment(leader: MonId, player: &Player) -> Option<Action> {
     experiments.into_iter().find(|action| !is_tried(action))
 }
 
-fn as_commands(actions: Vec<Action>, player: &Player, lang: Lang) -> Option<Suggestion> {
-    let label = commands_label(&actions, player, lang)?;
+fn with_label(actions: Vec<Action>, leader: MonId, player: &Player, lang: Lang) -> Option<Suggestion> {
+    let about = |phrase: Phrase, mon| phrase.with("mon", phrase::Mon.with("mon", name(player, mon))).text(lang);
+    // A beginner cannot read commands such as "partition a | b c" and "quorum enter mon.a".
+    let label = match actions[..] {
+        [Action::Partition { .. }] => about(phrase::SuggestPartition, leader),
+        [Action::QuorumExit(mon)] => about(phrase::SuggestExit, mon),
+        [Action::QuorumEnter(mon)] => about(phrase::SuggestEnter, mon),
+        _ => commands_label(&actions, player, lang)?,
+    };
     Some(Suggestion { actions, label })
 }

@@ -7,4 +7,6 @@ monscope_core::phrases! {
     TaskReachedBlocked = "The goal was reached {span} after {action}. In that time, map updates were blocked for \
         {blocked}.",
     SuggestPartition = "Partition {mon} from the others",
+    SuggestExit = "Run quorum exit on {mon}",
+    SuggestEnter = "Let {mon} rejoin the quorum",
 }

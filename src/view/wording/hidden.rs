@@ -20,6 +20,7 @@ const fn replacements(concept: Concept) -> &'static [(Phrase, Phrase)] {
             (phrase::HeadlineDecided, phrase::PlainDecided),
             (phrase::CaptionProposed, phrase::PlainCaptionProposed),
             (phrase::CaptionRaisedEpoch, phrase::AloudSentence),
+            (phrase::CaptionNextOddEpoch, phrase::AloudSentence),
             (phrase::CaptionInEpoch, phrase::AloudSentence),
             (phrase::CaptionWon, phrase::PlainCaptionWon),
             (phrase::CaptionWonToo, phrase::PlainCaptionWonToo),

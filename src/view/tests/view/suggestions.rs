@@ -42,14 +42,14 @@ fn first_screen() -> Player {
 #[test]
 fn each_experiment_is_suggested_once_and_on_a_healthy_cluster() {
     let partition = "Partition mon.a from the others";
-    let exit = "Quorum exit mon.a";
+    let exit = "Run quorum exit on mon.a";
     let cut_off_two = cut_off(&first_screen(), &[MonId(0), MonId(1)]).expect("a partition");
 
     for (action, labels) in [
         (Action::Kill(vec![MonId(0)]), &["Restart mon.a", partition, "Heal all", exit][..]),
         (Action::Kill(vec![MonId(3)]), &["Restart mon.d", partition, "Heal all", exit]),
         (cut_off_two, &["Heal all", "Restart mon.a", exit]),
-        (Action::QuorumExit(MonId(0)), &["Quorum enter mon.a", "Restart mon.a", partition]),
+        (Action::QuorumExit(MonId(0)), &["Let mon.a rejoin the quorum", "Restart mon.a", partition]),
     ] {
         assert_eq!(follow_suggestions(first_screen(), action), labels);
     }

@@ -86,7 +86,7 @@ fn playback_holds_a_caption_for_every_wait_and_every_new_epoch() {
             }
             epochs.dedup();
             for epoch in &epochs[1..] {
-                let words = [format!("its epoch to {epoch}."), format!("in epoch {epoch}.")];
+                let words = ["its epoch to", "next odd epoch,", "in epoch"].map(|words| format!("{words} {epoch}."));
                 assert!(count_held(&words) > 0, "{scenario}, epoch {epoch}: {captions:#?}");
             }
         }
