@@ -204,17 +204,17 @@ fn render_results(page: &PageHandle, score: &str, missed_rules: &[[String; 3]]) 
     html! {
         <>
             <h1 class="question" tabindex="-1">{ translatable(score) }</h1>
-            if missed_rules.is_empty() {
-                <p>{ translatable(page.lang.text(phrase::PracticeNoneMissed)) }</p>
-            } else {
-                <h2 class="story-label">{ page.lang.text(phrase::PracticeMissed) }</h2>
-                <ul class="missed">{ for missed_rules.iter().map(render_rule) }</ul>
-            }
             // On the path, the primary button leads on.
             if follows_path(page) {
                 <button type="button" class="line retry" onclick={page.on_single_click(retry)}>
                     { page.lang.text(phrase::TaskRetry) }
                 </button>
+            }
+            if missed_rules.is_empty() {
+                <p>{ translatable(page.lang.text(phrase::PracticeNoneMissed)) }</p>
+            } else {
+                <h2 class="story-label">{ page.lang.text(phrase::PracticeMissed) }</h2>
+                <ul class="missed">{ for missed_rules.iter().map(render_rule) }</ul>
             }
         </>
     }
