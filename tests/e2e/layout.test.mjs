@@ -223,7 +223,7 @@ test("on a laptop, Sandbox's ring is half the window's height, before and after 
     assert.ok(height >= 657 / 2, `${height} px`);
     await page.button("Kill").click();
     await page.monitor("a").click();
-    await page.button("Start").waitFor();
+    await page.region.getByRole("heading", { name: "You killed mon.a" }).waitFor();
     await page.settle();
     assert.deepEqual(await discs(page), before);
   }));
