@@ -77,6 +77,7 @@ const PAGE_DEPENDENCIES: DependencyRules = &[
             "sequence",
             "stage",
             "state",
+            "story",
             "timeline",
             "troubleshoot",
             "widgets",
