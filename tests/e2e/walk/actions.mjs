@@ -158,7 +158,8 @@ export const MOVES = {
     await walk.tool("ToolUndoWhat").click();
   },
   async "click the timeline"(walk) {
-    const timeline = walk.find("slider", "StripLabel");
+    // A phone has only the phases, which come before the timeline.
+    const timeline = walk.find("group", "PhasesLabel").or(walk.find("slider", "StripLabel")).last();
     const { width, height } = await timeline.boundingBox();
     await timeline.click({ position: { x: width * walk.random(), y: height / 2 } });
   },
