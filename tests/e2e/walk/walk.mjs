@@ -85,7 +85,9 @@ export class Walk extends Random {
   }
 
   async cancelTool() {
-    const cancel = this.tool("HintCancel");
+    // On a phone, Cancel goes once the tool has been used, and the tool's own button deselects it.
+    const selectedTool = this.app.page.locator(".tools .row [aria-pressed=true]");
+    const cancel = (await this.tool("HintCancel").isVisible()) ? this.tool("HintCancel") : selectedTool;
     if (await cancel.isVisible()) await (this.chance(0.5) ? cancel.click() : this.press("Escape"));
   }
 
