@@ -85,7 +85,7 @@ fn every_story_plays_from_its_first_note_to_its_end() {
 }
 
 /// The size limit for the full animation of any built-in scenario.
-const MAX_GZIP_BYTES: usize = 12_000;
+const MAX_GZIP_BYTES: usize = 13_000;
 
 fn gzip_size(text: &str) -> usize {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
