@@ -14,7 +14,7 @@ use crate::{Sources, convert_sections, course};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The style sheets that are concatenated into `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 15] = [
+const ELEMENT_STYLES: [&str; 14] = [
     "monscope",
     "controls",
     "bar",
@@ -27,13 +27,12 @@ const ELEMENT_STYLES: [&str; 15] = [
     "episodes",
     "comparison",
     "lesson",
-    "learn",
     "recorded",
     "print",
 ];
 
 /// The style sheets of `tools.css`, which loads with the wasm so that it does not delay the preview.
-const TOOL_STYLES: [&str; 4] = ["troubleshoot", "editor", "experiments", "first-screen"];
+const TOOL_STYLES: [&str; 5] = ["learn", "troubleshoot", "editor", "experiments", "first-screen"];
 
 /// The style sheets that are concatenated into `figure.css`, in cascade order.
 const FIGURE_STYLES: [&str; 6] = ["monscope", "controls", "sequence", "code", "prose", "figure"];
