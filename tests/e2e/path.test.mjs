@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LESSONS, PATH } from "./content.mjs";
 import { harness } from "./harness.mjs";
+import { LESSON } from "./states/lesson.mjs";
+import { practiceOf } from "./states/practice.mjs";
 import { SMOKE } from "./variants.mjs";
 
 const withPage = harness();
@@ -121,4 +123,24 @@ test("a conclusion in a lesson leads back to the lesson", () =>
     await page.button("Back to the lesson").click();
     await page.expectVisible(page.button("Continue"));
     await page.expectMonitor("d", "peon");
+  }));
+
+test("the results of Practice lead back to the unfinished lesson that it interrupted", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.finishPath(3);
+    await page.open(`${LESSON}&panel=code&mon=c`);
+    const answers = page.region.locator(".answers button:enabled");
+    while (!(await answers.count())) await page.region.locator(".story .primary").press("Enter");
+    await answers.first().press("Enter");
+    const lessonTime = await page.now();
+
+    const { practice, button, heading } = practiceOf(page);
+    await page.button("Practice").click();
+    await practice.locator(".answers button").first().click();
+    await button("Stop practicing").click();
+    await heading(/of 1 correct/).waitFor();
+    await practice.locator(".primary").press("Enter");
+    await page.region.getByText(/^Lesson 3 of/).waitFor();
+    assert.equal(await page.now(), lessonTime);
+    page.assertNoComplaints();
   }));

@@ -15,6 +15,7 @@ use super::{click_guard, content, effects};
 use crate::browser::host::scroll_into_view;
 use crate::browser::{site, use_element};
 use crate::code::{DecisionView, Listing, variable_table};
+use crate::course::entry_id;
 use crate::course::next::{Destination, follows_path, use_path_destination};
 use crate::phrase;
 use crate::stage::svg;
@@ -74,7 +75,7 @@ fn render_section(
     let on_stop = if question.is_some() && practice.has_answers() {
         command_callback(page, PracticeCommand::Finish)
     } else {
-        page.on_single_click(|page| page.run.send(session::Command::ClosePractice))
+        page.on_single_click(close)
     };
 
     html! {
@@ -149,8 +150,19 @@ fn final_action(page: &PageHandle, path_destination: Option<Destination>) -> Opt
     }
 
     let destination = path_destination?;
+    // The path can lead to the story or lesson that Practice has interrupted.
+    if let Destination::Entry(entry) = &destination
+        && Some(entry.id()) == entry_id(page)
+    {
+        return Some((page.lang.owned(phrase::StoryContinue), page.on_single_click(close)));
+    }
+
     let label = destination.label(page.lang);
     Some((label, page.on_single_click(move |page| destination.open(page))))
+}
+
+fn close(page: &PageHandle) {
+    page.run.send(session::Command::ClosePractice);
 }
 
 fn open_share_dialog(page: &PageHandle) {
