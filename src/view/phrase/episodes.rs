@@ -282,7 +282,7 @@ monscope_core::phrases! {
     BriefAcked = "Acks go to {=strong}{mon}{/}, whose rank is lower.",
 
     CaptionRaisedEpoch = "{what}, raising its epoch to {epoch}.",
-    CaptionNextOddEpoch = "{what} in the next odd epoch, {epoch}.",
+    CaptionNextOddEpoch = "{what} in its next odd epoch, {epoch}.",
     CaptionInEpoch = "{what}, in epoch {epoch}.",
     CaptionToJoin = "To join, {=strong}{mon}{/} proposed itself",
     CaptionToAdmit = "To admit {peer}, {=strong}{mon}{/} called an election",
