@@ -1,9 +1,14 @@
 //! The SVG elements of the links between monitors.
 
+use monscope_core::scenario::ConceptSet;
+use monscope_core::text::Lang;
+use monscope_view::draw::Point;
 use monscope_view::draw::svg::tenths;
-use monscope_view::draw::{Point, Shape};
 use monscope_view::stage::display::Link;
+use monscope_view::stage::layout::Layout;
 use monscope_view::stage::lease_pulse::RepeatingPulses;
+use monscope_view::stage::reveal::reveal_highlights;
+use monscope_view::stage::scene::Scene;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
@@ -16,11 +21,17 @@ pub(super) struct LinkLayer {
     link_group: Element,
     links: Vec<LinkElement>,
     pub(super) arrows: ShapeGroup,
-    /// The glow behind the details that have just appeared.
-    highlights: Option<Element>,
+    glow: Option<Glow>,
     /// The animated group of the lease pulses. It outlasts its paths, so that a resize does not restart the animation.
     pulse_group: Element,
     pulses: Option<RepeatingPulses>,
+}
+
+/// The glow behind the details that have just appeared.
+struct Glow {
+    element: Element,
+    shapes: ShapeGroup,
+    previously_hidden: ConceptSet,
 }
 
 /// The visible shapes of a link, and a wider invisible line that receives clicks.
@@ -42,16 +53,7 @@ impl LinkLayer {
         set_attr(&arrows, "pointer-events", "none");
         let arrows = ShapeGroup::new(&arrows)?;
         let pulse_group = append_svg(&element, "g", "lease-pulse")?;
-        Some(Self {
-            background,
-            links: Vec::new(),
-            link_group,
-            arrows,
-            highlights: None,
-            pulse_group,
-            pulses: None,
-            element,
-        })
+        Some(Self { background, links: Vec::new(), link_group, arrows, glow: None, pulse_group, pulses: None, element })
     }
 
     pub(super) fn set_pulses(&mut self, pulses: Option<RepeatingPulses>) {
@@ -74,17 +76,24 @@ impl LinkLayer {
         self.pulses = pulses;
     }
 
-    /// Replaces the highlights. They get a new element, which starts the animation that fades them.
-    pub(super) fn show_highlights(&mut self, shapes: Vec<Shape>) -> Option<()> {
-        if let Some(old_highlights) = self.highlights.take() {
-            old_highlights.remove();
-        }
-        if !shapes.is_empty() {
-            let highlights = self.highlights.insert(append_svg(&self.element, "g", "revealed")?);
-            set_attr(highlights, "aria-hidden", "true");
-            ShapeGroup::new(highlights)?.update(shapes);
-        }
+    /// Starts a glow behind the details that were hidden. It gets a new element, which starts its fade.
+    pub(super) fn start_glow(&mut self, previously_hidden: ConceptSet) -> Option<()> {
+        let element = append_svg(&self.element, "g", "revealed")?;
+        set_attr(&element, "aria-hidden", "true");
+        self.glow = Some(Glow { shapes: ShapeGroup::new(&element)?, element, previously_hidden });
         Some(())
+    }
+
+    pub(super) fn remove_glow(&mut self) {
+        if let Some(glow) = self.glow.take() {
+            glow.element.remove();
+        }
+    }
+
+    pub(super) fn draw_glow(&mut self, scene: &Scene, layout: &Layout, lang: Lang) {
+        if let Some(glow) = &mut self.glow {
+            glow.shapes.update(reveal_highlights(scene, glow.previously_hidden, layout, lang));
+        }
     }
 
     pub(super) fn update(&mut self, links: Vec<Link>, aria_role: &'static str) {

@@ -23,7 +23,6 @@ use monscope_view::stage::layout::{Layout, Rect, StageViewport};
 use monscope_view::stage::lease_pulse::RepeatingPulses;
 use monscope_view::stage::overlay::MonitorOverlay;
 use monscope_view::stage::partition::PartitionControls;
-use monscope_view::stage::reveal::reveal_highlights;
 use monscope_view::stage::scene::Scene;
 use monscope_view::stage::transitions::TransitionTracker;
 use wasm_bindgen::JsCast;
@@ -352,6 +351,9 @@ impl RingInner {
         state.set_partition_controls(partition_controls);
 
         let mut link_layer = self.link_layer.borrow_mut();
+        if state.canvas.size != (layout.width, layout.height) {
+            link_layer.draw_glow(scene, &layout, state.lang);
+        }
         state.resize_layers([&self.monitor_layer, &link_layer.element], &layout);
         link_layer.background.update(picture.back);
         link_layer.arrows.update(picture.follows);
@@ -374,11 +376,12 @@ impl RingInner {
             return;
         }
 
+        link_layer.remove_glow();
         // When the user leaves the story, everything appears at once, and a highlight would only distract.
-        let is_same_story = load_count == previous_load_count && self.run.follows_hide_lines();
-        let shapes =
-            if is_same_story { reveal_highlights(scene, previously_hidden, layout, state.lang) } else { Vec::new() };
-        link_layer.show_highlights(shapes);
+        if load_count == previous_load_count && self.run.follows_hide_lines() {
+            link_layer.start_glow(previously_hidden);
+            link_layer.draw_glow(scene, layout, state.lang);
+        }
     }
 
     fn click_action(&self) -> ClickAction {
