@@ -150,11 +150,11 @@ test("an element scrolls its own panel to the control that gets the focus", () =
   withPage(SCREENS.laptop, async (app) => {
     await openArticle(app, '<mon-scope scenario="leader-dies"></mon-scope>');
     await scrollTo(app, app.page.locator("mon-scope"), 330);
-    const entries = (await app.gallery()).getByRole("listitem").getByRole("link");
+    const entries = (await app.gallery()).getByRole("listitem");
     const { scrollY } = await app.page.evaluate(readArticle);
 
     for (let count = 0; count < 20; count++) await app.page.keyboard.press("ArrowDown");
-    const focused = await entries.and(app.page.locator(":focus")).boundingBox();
+    const focused = await entries.locator(":focus").boundingBox();
     const element = await app.page.locator("mon-scope").boundingBox();
     assert.ok(focused.y + focused.height <= element.y + element.height + 1, "the entry is below the element");
     assert.equal(await app.page.evaluate(() => window.scrollY), scrollY);
