@@ -106,10 +106,11 @@ fn WhyView() -> Html {
 }
 
 /// Whether the conclusion is above the tabs, because a phone's screen ends there. The editor and the tall panels need
-/// that room themselves.
+/// that room themselves, and in an embed the tabs stay in place.
 pub(super) fn has_conclusion_row(page: &PageHandle) -> bool {
     let needs_room = super::shows_tall_panel(page) || page.tab == EDITOR_TAB;
-    page.is_phone && page.parts.has_all() && !page.is_presenting && !needs_room && !has_story_buttons(page)
+    let is_whole_page = page.storage.owns_tab() && page.parts.has_all();
+    page.is_phone && is_whole_page && !page.is_presenting && !needs_room && !has_story_buttons(page)
 }
 
 #[component]
