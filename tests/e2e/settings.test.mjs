@@ -195,9 +195,10 @@ test("the release follows the strategy and a discard, and survives a reload", ()
     assert.equal(await release(page).inputValue(), "Luminous");
     for (let step = 0; step < 5; step++) await release(page).press("ArrowDown");
     await start(page).click();
-    await page.region.getByTitle("Simulated release: Tentacle.").waitFor();
+    const summary = page.region.getByText("5 monitors · Tentacle · classic", { exact: true });
+    await summary.waitFor();
     await page.page.reload();
-    await page.region.getByTitle("Simulated release: Tentacle.").waitFor();
+    await summary.waitFor();
     page.assertNoComplaints();
   }));
 
