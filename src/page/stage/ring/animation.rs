@@ -9,13 +9,12 @@ use monscope_view::draw::svg::tenths;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
-const CRASH_MS: u32 = 700;
-const CRASH_KEYFRAMES: &str = r#"{"opacity": [0.85, 0.6, 0], "scale": [0.8, 1.05, 1.15], "easing": "ease-out"}"#;
+const DURATION_MS: u32 = 500;
 
-const NEW_EPOCH_MS: u32 = 600;
-const NEW_EPOCH_KEYFRAMES: &str = r#"[{"offset": 0.25, "opacity": 0.55, "scale": "1.15 1.4"}]"#;
+// These change only the opacity, because scaling an SVG element costs a layout in each frame.
+const CRASH_KEYFRAMES: &str = r#"{"opacity": [0.85, 0.7, 0]}"#;
+const NEW_EPOCH_KEYFRAMES: &str = r#"[{"offset": 0.2, "opacity": 0.55}, {"offset": 0.5, "opacity": 0.55}]"#;
 
-const VICTORY_MS: u32 = 700;
 /// Where the crown starts if no other monitor had it, relative to its place.
 pub(super) const CROWN_DROP_OFFSET: Point = (0.0, -24.0);
 
@@ -28,24 +27,24 @@ extern "C" {
     fn animate(this: &Animatable, keyframes: &JsValue, duration_ms: u32);
 }
 
-fn animate(element: &Element, keyframes_json: &str, duration_ms: u32) {
+fn animate(element: &Element, keyframes_json: &str) {
     if let Ok(keyframes) = JSON::parse(keyframes_json) {
-        element.unchecked_ref::<Animatable>().animate(&keyframes, duration_ms);
+        element.unchecked_ref::<Animatable>().animate(&keyframes, DURATION_MS);
     }
 }
 
 /// Shows the red circle over a monitor, and fades it.
 pub(super) fn flash(circle: &Element) {
-    animate(circle, CRASH_KEYFRAMES, CRASH_MS);
+    animate(circle, CRASH_KEYFRAMES);
 }
 
-/// Briefly enlarges and darkens the background of an epoch badge.
-pub(super) fn swell(badge: &Element) {
-    animate(badge, NEW_EPOCH_KEYFRAMES, NEW_EPOCH_MS);
+/// Briefly intensifies the background of an epoch badge.
+pub(super) fn highlight(badge: &Element) {
+    animate(badge, NEW_EPOCH_KEYFRAMES);
 }
 
 /// Moves a crown to its place, from the offset `(x, y)`.
 pub(super) fn move_crown(crown: &Element, (x, y): Point) {
     let keyframes = format!(r#"{{"translate": ["{}px {}px", "0 0"], "easing": "ease-in-out"}}"#, tenths(x), tenths(y));
-    animate(crown, &keyframes, VICTORY_MS);
+    animate(crown, &keyframes);
 }

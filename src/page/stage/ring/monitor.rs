@@ -76,7 +76,7 @@ impl MonitorElement {
         let (view, _) = self.last_rendered.as_ref()?;
         match transition {
             Transition::Crash => animation::flash(&self.crash_flash),
-            Transition::NewEpoch => animation::swell(&self.label.element(view.epoch_badge_index()?)?),
+            Transition::NewEpoch => animation::highlight(&self.label.element(view.epoch_badge_index()?)?),
             Transition::Victory { predecessor } => {
                 let (x, y) = view.at;
                 let origin = predecessor.and_then(|mon| layout.spot(mon));
