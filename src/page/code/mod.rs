@@ -63,7 +63,7 @@ pub(crate) fn DecisionView(props: &DecisionProps) -> Html {
     }
 }
 
-/// Renders the variables, and the button that folds them. The style sheet shows that only in a narrow figure.
+/// Renders the variables, and the button that folds them. The style sheet shows that only in a figure.
 fn foldable_variables(variables: &[FieldChange], is_open: UseStateHandle<bool>, lang: Lang) -> Html {
     let aria_expanded = is_open.to_string();
     let onclick = Callback::from(move |_: MouseEvent| is_open.set(!*is_open));
