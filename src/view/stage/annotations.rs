@@ -1,9 +1,10 @@
-//! The parts of a scene that only a simulation provides: its leaders, leases, sites, monmap roles and rules.
+//! The parts of a scene that only a simulation provides: its leaders, leases, sites, addresses, roles and rules.
 
 use monscope_core::mon::{MonId, Monitor, RulesOff, State, Strategy, Time};
 use monscope_core::player::Player;
-use monscope_core::sim::World;
+use monscope_core::scenario::{Origin, Scenario};
 use monscope_core::sim::limits::Limit;
+use monscope_core::sim::{World, default_addr};
 use monscope_core::text::{Lang, Line, LocalizedText};
 
 use super::label::Detail;
@@ -14,6 +15,8 @@ use crate::phrase;
 pub struct Annotations {
     /// The members of the newest monmap that have a site or may not lead.
     pub members: Vec<MemberAnnotation>,
+    /// The address to show for each monitor, by id. Empty unless the scenario's author has chosen addresses.
+    pub addresses: Vec<String>,
     /// The leaders that have lost their majority to a later epoch.
     pub(crate) outdated_leaders: Vec<MonId>,
     /// The winners whose voters are already following another leader of the same epoch.
@@ -46,6 +49,7 @@ impl Annotations {
 
         Self {
             members: annotate_members(world),
+            addresses: chosen_addresses(player.scenario()),
             outdated_leaders,
             rival_leaders,
             renewals: recent_renewals(player),
@@ -104,6 +108,21 @@ impl MemberAnnotation {
         };
         phrase::MemberRole.with("role", lang.text(role)).line(lang)
     }
+}
+
+/// Returns all addresses if any is not the default, because a rank depends on the others too.
+fn chosen_addresses(scenario: &Scenario) -> Vec<String> {
+    let monitors = &scenario.monitors;
+    let has_default_addresses = monitors.iter().enumerate().all(|(index, mon)| mon.addr == default_addr(index));
+    // The addresses of a real cluster must not appear in its screenshots and exported images.
+    if has_default_addresses || scenario.origin != Origin::Written {
+        return Vec::new();
+    }
+
+    // Labels are narrow, so omit the usual port unless it distinguishes the monitors.
+    let hosts: Option<Vec<String>> =
+        monitors.iter().map(|mon| mon.addr.strip_suffix(":6789").map(str::to_owned)).collect();
+    hosts.unwrap_or_else(|| monitors.iter().map(|mon| mon.addr.clone()).collect())
 }
 
 fn annotate_members(world: &World) -> Vec<MemberAnnotation> {

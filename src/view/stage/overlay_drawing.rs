@@ -37,6 +37,9 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: LabelContex
     let has_gauges = has_room_for_gauges(overlay, detail, context);
 
     let mut lines = Vec::new();
+    if let Some(address) = scene.annotations.addresses.get(mon.id.index()) {
+        lines.push((Line::plain(address.clone()), None));
+    }
     if let Some(role) = scene.annotations.role_line(mon.id, detail, lang) {
         lines.push((role, None));
     }
