@@ -28,7 +28,13 @@ impl Emphasis {
 
         let is_leading_candidate = |mon| focus.candidate == Some(mon) && flight.epoch == Some(focus.epoch);
         match flight.kind {
-            Kind::Victory => Self::Strong,
+            Kind::Victory | Kind::Forward | Kind::Route => Self::Strong,
+            Kind::Collect if phase == PhaseKind::Recover => Self::Strong,
+            // A peon answers the collect while the victory may still be on its way to another.
+            Kind::Last if matches!(phase, PhaseKind::Victory | PhaseKind::Recover) => Self::Strong,
+            Kind::Begin | Kind::Accept | Kind::Commit if matches!(phase, PhaseKind::Recover | PhaseKind::Commit) => {
+                Self::Strong
+            }
             Kind::Propose if is_leading_candidate(flight.from) => Self::Strong,
             Kind::Ack if is_leading_candidate(flight.to) => Self::Strong,
             kind if is_relevant(kind, phase) => Self::Normal,

@@ -515,22 +515,21 @@ impl MessagePlacer<'_> {
     }
 
     fn label(&self, flight: &FlightScene, emphasis: Emphasis, point: PathPoint) -> Option<MessageLabel> {
-        let epoch = flight.epoch?;
         let is_between_monitors = (0.03..0.93).contains(&point.progress);
         match emphasis {
-            Emphasis::Strong => Some(self.emphasized_label(flight, epoch, point)),
+            Emphasis::Strong => Some(self.emphasized_label(flight, point)),
             Emphasis::Normal if self.show_epochs && shows_epoch(flight.kind) && is_between_monitors => {
                 let (normal_x, normal_y) = self.label_direction(flight.from, emphasis, point);
                 let offset = (normal_x * 15.0, normal_y * 15.0);
-                Some(MessageLabel { offset, kind: None, epoch: Some(epoch), font_size: 11.0 })
+                Some(MessageLabel { offset, kind: None, epoch: Some(flight.epoch?), font_size: 11.0 })
             }
             Emphasis::Normal | Emphasis::Dimmed => None,
         }
     }
 
-    fn emphasized_label(&self, flight: &FlightScene, epoch: u32, point: PathPoint) -> MessageLabel {
+    fn emphasized_label(&self, flight: &FlightScene, point: PathPoint) -> MessageLabel {
         let font_size = if self.layout.detail == Detail::Full { 14.0 } else { 12.0 };
-        let epoch = if self.scene.hides(Concept::Epochs) { None } else { Some(epoch) };
+        let epoch = if shows_epoch(flight.kind) && !self.scene.hides(Concept::Epochs) { flight.epoch } else { None };
         let label = MessageLabel { offset: (0.0, 0.0), kind: Some(flight.kind), epoch, font_size };
         let half_width = label.half_width(self.layout);
 

@@ -7,7 +7,7 @@ use super::layout::{Layout, Rect};
 use crate::draw::text_width::text_width;
 use crate::draw::{Anchor, Form, Pen, Point, Shape};
 
-/// The text beside a message: `propose 5` if it is emphasized, or else only the epoch.
+/// The text beside a message: `propose 5` or `collect` if it is emphasized, or else only the epoch.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct MessageLabel {
     /// The offset from the message to the center of the text.
@@ -42,8 +42,8 @@ impl MessageLabel {
         let color = match self.kind {
             Some(Kind::Propose) => "electing-ink",
             Some(Kind::Ack) => "peon-ink",
-            Some(_) => "leader-ink",
-            None => "ink-2",
+            Some(Kind::Victory) => "leader-ink",
+            _ => "ink-2",
         };
         let text_placement = [x + self.offset.0, y + self.offset.1 + 4.0, self.font_size, 0.0];
         let form = Form::Text(Line::plain(self.text()), 600, Anchor::Middle);
