@@ -19,7 +19,7 @@ use crate::phrase;
 use crate::wording::names::{Names, name};
 
 /// The shortest outage that is not rounded to zero.
-const MIN_REPORTED_OUTAGE: Span = Span::from_ms(5);
+pub(crate) const MIN_REPORTED_OUTAGE: Span = Span::from_ms(5);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConclusionText {
@@ -343,20 +343,23 @@ impl Names<'_> {
         Some(phrase.with("site", self.player.world().location(site).unwrap_or_default()).text(self.lang))
     }
 
-    fn describe_outage(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> String {
-        let lang = self.lang;
+    pub(super) fn outage_sentence(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> LocalizedText {
         let message = match conclusion.blocked_since {
             Some(at) if at < episode.start => {
-                phrase::EndBlockedEarlier.with("at", lang.span_left(at.since(Time::ZERO)))
+                phrase::EndBlockedEarlier.with("at", self.lang.span_left(at.since(Time::ZERO)))
             }
             _ => phrase::EndBlocked.into(),
         };
-        let total = lang.span(conclusion.blocked);
-        let mut sentences = vec![message.with("span", &total).text(lang)];
+        message.with("span", self.lang.span(conclusion.blocked))
+    }
+
+    fn describe_outage(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> String {
+        let lang = self.lang;
+        let mut sentences = vec![self.outage_sentence(episode, conclusion).text(lang)];
 
         // A sweep shows the longest outage, so give that too.
         let longest = lang.span(conclusion.longest_blocked);
-        if longest != total {
+        if longest != lang.span(conclusion.blocked) {
             sentences.push(phrase::EndLongestOutage.with("span", longest).text(lang));
         }
         join_sentences(&sentences)

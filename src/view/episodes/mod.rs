@@ -3,6 +3,7 @@
 pub mod captions;
 mod conclusion;
 mod faults;
+mod result;
 pub mod row;
 mod steps;
 mod title;
@@ -20,7 +21,9 @@ use serde::Serialize;
 use crate::phrase;
 use crate::wording::names::Names;
 pub use conclusion::ConclusionText;
+pub(crate) use conclusion::MIN_REPORTED_OUTAGE;
 pub(crate) use faults::describe_faults;
+pub(crate) use result::result_caption;
 pub(crate) use title::commands_label;
 pub use title::repair_label;
 pub use votes::{VoteRow, round_title, vote_rows};

@@ -6,14 +6,14 @@ use monscope_core::player::Player;
 use monscope_core::player::culprit::seconds;
 use monscope_core::scenario::links::page_options::parse_monitor;
 use monscope_core::scenario::syntax::{DocError, Position};
-use monscope_core::scenario::{By, Scenario};
+use monscope_core::scenario::{By, ConceptSet, Scenario};
 use monscope_core::sim::{Event, EventId};
 use monscope_core::text::{Lang, Line, LocalizedText};
 
 use super::spec::attribute_error;
 use crate::panels::code::{CodeFunction, DecisionCode, Listings, function_name};
 use crate::phrase;
-use crate::wording::note;
+use crate::wording::{names_concept, note};
 
 /// Limits the search for a function, because each decision has to be simulated again.
 const MAX_SEARCHED_DECISIONS: usize = 512;
@@ -240,7 +240,19 @@ impl FunctionCall {
 
     /// Says what the monitor decided, and why.
     pub(super) fn explanation(&self, player: &Player, lang: Lang) -> Option<Line> {
+        // Recovery starts in the decision that wins the election, whose sentence is only about the votes.
+        let collect = CallTarget { function: "collect", ..self.target };
+        if matches!(self.target.function, "leader_init" | "collect") && collect.call_in(player, self.decision).is_some()
+        {
+            return Some(phrase::FigureCollect.with("mon", full_name(player, self.target.mon)).line(lang));
+        }
         DecisionCode::new(Listings::embedded(), player, self.decision.id, lang).map(|code| code.sentence)
+    }
+
+    /// Like [`Self::explanation`], but returns `None` if that names a concept in `hidden`.
+    pub(super) fn explanation_without(&self, hidden: ConceptSet, player: &Player, lang: Lang) -> Option<Line> {
+        let explanation = self.explanation(player, lang)?;
+        if names_concept(&explanation.text(), hidden) { None } else { Some(explanation) }
     }
 }
 

@@ -11,7 +11,7 @@ use monscope_core::text::{Lang, Line};
 use super::calls::FunctionCall;
 use super::ending::Ending;
 use super::spec::{FigureSpec, last_scripted_time};
-use crate::episodes::captions;
+use crate::episodes::{captions, result_caption};
 use crate::phrase;
 use crate::wording::note;
 
@@ -259,7 +259,8 @@ impl Clip {
         self.segments.iter().map(ClipSegment::weight).sum::<u64>() as f64
     }
 
-    /// Returns the author's current note, or else the caption of the linked call or of the current episode.
+    /// Returns the author's current note, or else the caption of the linked call, or the current episode's caption
+    /// or result.
     pub fn caption(&self, player: &Player, phases: &Phases, lang: Lang) -> Line {
         self.caption_without(player.hidden(), player, phases, lang)
     }
@@ -271,15 +272,18 @@ impl Clip {
         }
         // The episode's caption may be about another monitor.
         if let Some(call) = self.call.filter(|call| call.is_current(player)) {
-            // A code view has the explanation already, and it could mention a hidden concept.
-            let is_explained = !self.has_code_view && hidden == ConceptSet::EMPTY;
-            let explanation = if is_explained { call.explanation(player, lang) } else { None };
+            // A code view has the explanation already.
+            let explanation = if self.has_code_view { None } else { call.explanation_without(hidden, player, lang) };
             return explanation.unwrap_or_else(|| call.summary(player, lang));
         }
 
-        let mut caption = captions::caption_without(phases, hidden, player, lang);
-        // A figure has no Why panel, which would explain that the reader's command has had no effect.
         let conclusion = phases.episodes.current(player).and_then(|episode| episode.conclusion);
+        // A figure that opens after a conclusion has not shown what led to it.
+        let shows_episode = conclusion.is_some_and(|conclusion| conclusion.at >= self.start());
+        let result = if shows_episode { result_caption(phases, player, lang) } else { None };
+        let mut caption = result.unwrap_or_else(|| captions::caption_without(phases, hidden, player, lang));
+
+        // A figure has no Why panel, which would explain that the reader's command has had no effect.
         if conclusion.is_some_and(|conclusion| conclusion.has_uncommitted_request) {
             caption.append(&Line::plain([" ", lang.text(phrase::EndUncommitted)].concat()));
         }

@@ -8,6 +8,7 @@ monscope_core::phrases! {
     FigureNoCall = "the monitor has not called this function by the time the figure stops; change `to` or `mon`",
     FigureNoStepCall = "the monitor does not call this function in any step; change `function` or `mon`",
     FigureCall = "{mon} calls `{function}` at {time}.",
+    FigureCollect = "{mon} starts recovery: it sends a collect message to ask each peon what it has stored.",
     FigureCallSyntax = "name the monitor that calls the function, as in `{function} on b`",
     FigureOtherClass = "a figure cannot show `{written}`; write `{function}`, or choose another function",
     FigureNoNextCall = "found no call of `{function}` on {mon} from {time} on; {callers}",

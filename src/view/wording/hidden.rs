@@ -8,6 +8,10 @@ use crate::phrase;
 /// Replaces a phrase that says nothing without the concept.
 const NOTHING: Phrase = Phrase::verbatim("");
 
+/// The concepts that have a technical term. Every language writes these in English.
+const TERMS: [(Concept, &str); 4] =
+    [(Concept::Epochs, "epoch"), (Concept::Quorum, "quorum"), (Concept::Votes, "ack"), (Concept::Leases, "lease")];
+
 /// Returns each phrase that shows `concept`, with its replacement. A replacement can show another concept.
 const fn replacements(concept: Concept) -> &'static [(Phrase, Phrase)] {
     match concept {
@@ -115,6 +119,13 @@ pub(crate) fn reword_message(message: LocalizedText, hidden: ConceptSet) -> Loca
     message.map_phrase(|phrase| reword(phrase, hidden))
 }
 
+/// Whether a text that cannot be reworded uses the term for one of the `concepts`.
+pub(crate) fn names_concept(text: &str, concepts: ConceptSet) -> bool {
+    let text = text.to_ascii_lowercase();
+    let has_term = |term: &str| text.split(|c: char| !c.is_ascii_alphabetic()).any(|word| word.starts_with(term));
+    TERMS.iter().any(|(concept, term)| concepts.contains(*concept) && has_term(term))
+}
+
 #[cfg(test)]
 mod tests {
     use monscope_core::text::Lang;
@@ -141,7 +152,7 @@ mod tests {
         let pairs = [function(STEPS, "phrases"), function(STEPS, "waiting_phrases")];
         let is_last_in = |source: &&str| source.contains(&format!("phrase::{id})"));
 
-        ["Caption", "Brief", "Refusal"].iter().any(|prefix| id.starts_with(prefix))
+        ["Caption", "Brief", "Refusal", "Result"].iter().any(|prefix| id.starts_with(prefix))
             || only_captions.iter().any(is_named_in)
             || pairs.iter().any(is_last_in)
     }

@@ -15,7 +15,7 @@ pub mod settings;
 
 pub use branches::branch_texts;
 pub use hidden::reword;
-pub(crate) use hidden::reword_message;
+pub(crate) use hidden::{names_concept, reword_message};
 pub use ids::{outcome_text_id, state_text_id};
 
 use monscope_core::mon::{Branch, ClockOffset, Kind, State, Timer};

@@ -43,6 +43,8 @@ struct Totals {
     blocked: Span,
     blocked_since: Option<Time>,
     has_leader: bool,
+    /// The members of the working quorum, if there is one.
+    members: Option<MonSet>,
     lost_site: Option<Site>,
 }
 
@@ -54,9 +56,15 @@ impl Totals {
             blocked: world.unwritable() - current_outage,
             blocked_since: world.unwritable_since(),
             has_leader: world.leader().is_some(),
+            members: working_quorum(world),
             lost_site: marked_down_site(world),
         }
     }
+}
+
+fn working_quorum(world: &World) -> Option<MonSet> {
+    let leader = world.monitor(world.serving()?);
+    Some(world.resolve_ranks(leader, leader.quorum))
 }
 
 fn marked_down_site(world: &World) -> Option<Site> {
@@ -76,6 +84,8 @@ pub(super) struct AnalysisJob {
     totals_before: Totals,
     /// The longest of the outages that overlap the episode, as far as `run` has played.
     longest_outage: Span,
+    /// The end of the latest of those outages.
+    recovered_at: Time,
     forecast: Option<Forecast>,
     outcome: Option<Outcome>,
     evident_since: Option<Time>,
@@ -99,6 +109,7 @@ impl AnalysisJob {
             observer: Observer::new(&run.world, entry.first_event),
             totals_before: Totals::new(&run.world),
             longest_outage: Span::ZERO,
+            recovered_at: entry.start,
             forecast: None,
             outcome: None,
             evident_since: None,
@@ -178,6 +189,7 @@ impl AnalysisJob {
             && self.run.world.last_event() >= self.first_event
         {
             self.longest_outage = self.longest_outage.max(self.run.world.now().since(start));
+            self.recovered_at = self.run.world.now();
         }
     }
 
@@ -251,6 +263,11 @@ impl AnalysisJob {
         let is_stretched = world.newest_map().is_some_and(|map| map.rules.tiebreaker.is_some());
         let recovered_site = if is_stretched && after.lost_site.is_none() { before.lost_site } else { None };
 
+        let joined = match (&result, before.members) {
+            (EndState::Quorum(quorum), Some(earlier_members)) => quorum.members.difference(earlier_members),
+            _ => MonSet::EMPTY,
+        };
+
         let actions = &self.run.script()[self.actions.clone()];
         let has_uncommitted_request = self.requests.has_uncommitted(actions);
         let failed_requests = if has_uncommitted_request {
@@ -273,6 +290,8 @@ impl AnalysisJob {
             blocked: world.unwritable() - before.blocked,
             longest_blocked: self.longest_outage,
             blocked_since: before.blocked_since,
+            recovery_time: self.recovered_at.since(self.start),
+            joined,
             prior_victories: before.victories,
             had_election: after.victories > before.victories || !before.has_leader,
             is_provisional,
