@@ -9,6 +9,7 @@
 //! line and column, and for JSON also a path. Ceph's output is parsed in `status_import`.
 
 mod anonymize;
+pub mod axis;
 mod ceph_limits;
 pub mod format;
 pub mod gallery;

@@ -1,5 +1,7 @@
 //! Variants of a scenario: the same cluster and script with something changed.
 
+use std::ops::Range;
+
 use super::settings::{Setting, Settings};
 use super::{By, Scenario, Scripted};
 use crate::mon::release::options::OPTIONS;
@@ -122,6 +124,22 @@ impl Scenario {
         Ok(variant)
     }
 
+    /// Like [`Self::variant`] for one change, but keeps the notes, expectations and hidden details.
+    pub fn with_setting(&self, change: &Change) -> Result<Self, LocalizedText> {
+        let mut variant = self.clone();
+        variant.apply_change(change)?;
+        variant.apply_default_strategy(self, std::slice::from_ref(change));
+        variant.check_rules()?;
+        Ok(variant)
+    }
+
+    /// Adapts an action that was written for the first `old_count` monitors, as a variant adapts its script.
+    pub fn extend_action(&self, action: &mut Action, old_count: usize) {
+        if let Action::Partition { groups, .. } = action {
+            extend_partition(groups, old_count..self.monmap_size());
+        }
+    }
+
     /// Returns the variant that the `compare` lines describe. It includes the actions that the user added.
     ///
     /// # Errors
@@ -197,16 +215,10 @@ impl Scenario {
         }
     }
 
-    /// Adds the new monitors to the largest group of each network partition, because a monitor in no group could reach
-    /// every side. Skips partitions that already omit one of the `old_count` original monitors.
     fn add_new_mons_to_partitions(&mut self, old_count: usize) {
         let added_indices = old_count..self.monmap_size();
         for groups in self.partitions_mut() {
-            let covers_all_monitors =
-                groups.iter().flatten().filter(|mon| mon.index() < old_count).count() == old_count;
-            if covers_all_monitors && let Some(largest_group) = groups.iter_mut().max_by_key(|group| group.len()) {
-                largest_group.extend(added_indices.clone().map(|index| MonId(index as u8)));
-            }
+            extend_partition(groups, added_indices.clone());
         }
     }
 
@@ -304,5 +316,20 @@ impl Scenario {
 
     pub fn has_real_run(&self) -> bool {
         self.compare.iter().any(|change| matches!(change, Change::Real(_)))
+    }
+}
+
+/// Adds new monitors to the largest group of a network partition, because a monitor in no group could reach every side.
+/// Skips a partition that omits one of the original monitors, or already has a new one.
+fn extend_partition(groups: &mut [Vec<MonId>], added_indices: Range<usize>) {
+    let indices = || groups.iter().flatten().map(|mon| mon.index());
+    let covers_old_monitors = indices().filter(|index| *index < added_indices.start).count() == added_indices.start;
+    let has_new_monitor = indices().any(|index| added_indices.contains(&index));
+    if !covers_old_monitors || has_new_monitor {
+        return;
+    }
+
+    if let Some(largest_group) = groups.iter_mut().max_by_key(|group| group.len()) {
+        largest_group.extend(added_indices.map(|index| MonId(index as u8)));
     }
 }

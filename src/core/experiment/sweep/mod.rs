@@ -1,6 +1,6 @@
 //! Parameter sweeps, which simulate many runs of each variant of a scenario.
 
-mod axis;
+mod axes;
 mod caveats;
 mod end;
 mod recovery;
@@ -13,18 +13,14 @@ use serde::{Deserialize, Serialize};
 pub(super) use end::estimate_time_to_quorum;
 pub use tally::{Bin, Distribution, Quantiles, Tally};
 
-use super::limits::MAX_VARIANTS;
 use super::simulation::Simulation;
 use super::{Outcome, limits, warnings};
 use crate::mon::{Span, Time};
 use crate::scenario::{Change, Scenario, Scripted};
 use crate::sim::{Action, Cluster, RandomStream};
 use crate::text::{LocalizedText, phrase};
-use axis::{Axis, Combination};
+use axes::{Combination, combinations, parse_axes};
 use recovery::LastEpisode;
-
-/// Maximum number of settings that one sweep can vary.
-const MAX_AXES: usize = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SweepSpec {
@@ -100,24 +96,6 @@ fn first_fault_time(script: &[Scripted]) -> Option<Time> {
     script.iter().find(is_fault).map(|entry| entry.at)
 }
 
-/// Parses the settings to vary, and checks that they can be combined.
-fn parse_axes(texts: &[String], scenario: &Scenario) -> Result<Vec<Axis>, LocalizedText> {
-    if texts.len() > MAX_AXES {
-        return Err(phrase::SweepTooManyAxes.into());
-    }
-
-    let axes = texts.iter().map(|text| Axis::parse(text, scenario)).collect::<Result<Vec<_>, _>>()?;
-    if let [first, second] = &axes[..] {
-        first.check_compatible(second)?;
-    }
-
-    let variant_count: usize = axes.iter().map(|axis| axis.values.len()).product();
-    if variant_count > MAX_VARIANTS {
-        return Err(phrase::SweepTooManyVariants.with("count", variant_count as u64).with("most", MAX_VARIANTS as u64));
-    }
-    Ok(axes)
-}
-
 /// A validated plan to simulate each variant of a scenario many times.
 #[derive(Clone, Debug)]
 pub struct Sweep {
@@ -144,7 +122,7 @@ impl Sweep {
         base_scenario.every.clear();
 
         let mut variants = Vec::new();
-        for Combination { values, changes } in axis::combinations(&axes) {
+        for Combination { values, changes } in combinations(&axes) {
             let scenario = base_scenario.variant(&changes)?;
             variants.push(Variant { values, cluster: scenario.cluster(), scenario });
         }
