@@ -470,6 +470,7 @@ const fn decision_phrase(decision: Decision) -> Phrase {
         Decision::IgnoreOutsider => phrase::ReactionIgnoreOutsider,
         Decision::CommitConflict(_) => phrase::ReactionCommitConflict,
         Decision::QueueRequest => phrase::ReactionQueueRequest,
+        Decision::ForwardRequest => phrase::ReactionForwardRequest,
         Decision::RejectRequest(_) => phrase::ReactionRejectRequest,
         Decision::CommitUpdate => phrase::ReactionCommitUpdate,
         Decision::CommitMonmap => phrase::ReactionCommitMonmap,

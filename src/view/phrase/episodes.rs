@@ -144,6 +144,7 @@ monscope_core::phrases! {
     ReactionIgnoreByScore = "{=strong}{mon}{/} ignored the proposal of {peer}, because the scores did not justify a \
         new leader.",
     ReactionQueueRequest = "{=strong}{mon}{/} was out of quorum, so it queued the request.",
+    ReactionForwardRequest = "{=strong}{mon}{/} is not the leader, so it forwarded the request.",
     ReactionRejectRequest = "{=strong}{mon}{/} rejected a request, because {reason}.",
     ReactionCommitUpdate = "The whole quorum accepted an update, so {=strong}{mon}{/} committed it.",
     ReactionCommitMonmap = "The whole quorum accepted a new monmap, so {=strong}{mon}{/} committed it.",

@@ -396,6 +396,8 @@ impl Narrative<'_> {
             StepKind::Decided(Decision::IgnoreByScore | Decision::IgnoreMarkedDown) => {
                 self.choose_ignored_proposal(index)
             }
+            // Beside an election, forwarding is a detail.
+            StepKind::Decided(Decision::ForwardRequest) if !self.steps[index].has_caption => {}
             StepKind::Decided(Decision::CommitMonmap) if self.follows_site_change(index) => {}
             StepKind::Decided(_) if self.is_new(kind) => self.choose(index, Importance::Notable),
             _ => {}

@@ -419,6 +419,7 @@ pub(super) fn decision(event: &Event, monitor: &Monitor, world: &World) -> Optio
             Branch::AConn2 => Decision::IgnoreByScore,
             Branch::Propose5aOff => Decision::IgnoreOutsider,
             Branch::RequestWait if event.kind == EventKind::Command => Decision::QueueRequest,
+            Branch::RequestForward if event.kind == EventKind::Command => Decision::ForwardRequest,
             // A joining monitor asks each peer that it probes.
             Branch::RequestJoin1 if event.kind != EventKind::Command => return None,
             Branch::CommitFinish1 if changes_monmap => Decision::CommitMonmap,

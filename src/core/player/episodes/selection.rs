@@ -17,6 +17,8 @@ pub(super) fn select_steps(observed: &[Step], phases: &[Phase]) -> Vec<Step> {
         select_caption(steps_in_phase(&mut steps, phases, index), &phases[index], follows_probe);
     }
 
+    caption_forwarding(&mut steps);
+
     list_steps(&mut steps);
     hold_steps(&mut steps, phases);
     steps.retain(|step| step.is_listed || step.has_caption || step.is_held);
@@ -27,6 +29,16 @@ pub(super) fn select_steps(observed: &[Step], phases: &[Phase]) -> Vec<Step> {
     limit_moments(&mut steps);
     steps.shrink_to_fit();
     steps
+}
+
+/// Gives a caption to the peon that forwards a request, if the leader's commit is the next step.
+fn caption_forwarding(steps: &mut [Step]) {
+    let is_forwarded_commit = |[step, next]: &[Step; 2]| {
+        step.kind == StepKind::Decided(Decision::ForwardRequest) && next.kind == StepKind::Committing
+    };
+    if let Some(index) = steps.array_windows().position(is_forwarded_commit) {
+        steps[index].has_caption = true;
+    }
 }
 
 /// Holds the steps that start a round or explain a delay.

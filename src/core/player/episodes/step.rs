@@ -262,6 +262,7 @@ pub enum Decision {
     IgnoreByScore,
     IgnoreOutsider,
     QueueRequest,
+    ForwardRequest,
     /// The phrase gives the reason.
     RejectRequest(Phrase),
     CommitUpdate,

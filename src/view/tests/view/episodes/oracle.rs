@@ -216,6 +216,7 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
             StepKind::Decided(Decision::IgnoreOutsider) => {
                 event.message_epoch < step.epoch && monitor.elector.epoch() == step.epoch && effects().count() == 0
             }
+            StepKind::Decided(Decision::ForwardRequest) => monitor.state == State::Peon,
             StepKind::Decided(Decision::QueueRequest) => !monitor.state.in_quorum(),
             StepKind::Decided(_) => event.mon == Some(step.mon) && event.branch().is_some(),
         }
