@@ -1,4 +1,4 @@
-// Measures how long a click on a figure's link blocks the page.
+// Measures how long a click on a figure's link, or on one of its values, blocks the page.
 
 /** @type {[string, string, number][]} The name, the scenario and the number of links. */
 const WORKLOADS = [
@@ -7,15 +7,19 @@ const WORKLOADS = [
   ["9 monitors, connectivity", "monitors 9\nedition modern\nstrategy connectivity", 6],
 ];
 
+/** The settings to vary in a figure with five monitors. */
+const SETTINGS = ["mon_election_timeout=1s,5s,10s", "monitors=3,5,7", "strategy=classic,connectivity"];
+
 /**
  * @param {string} scenario
  * @param {number} linkCount
+ * @param {string} attributes
  */
-function articleWith(scenario, linkCount) {
+function articleWith(scenario, linkCount, attributes = "") {
   const link = (_, index) => `<a href="#f" data-do="${index % 2 ? "restart" : "kill"} a">${index}</a>`;
   return `<!doctype html><script type="module" src="/docs/monscope/monscope-figure.js"></script>
     <p>${Array.from({ length: linkCount }, link).join(" ")}</p>
-    <mon-figure id="f" steps from="10s"><pre>${scenario}</pre></mon-figure>`;
+    <mon-figure id="f" steps from="10s" ${attributes}><pre>${scenario}</pre></mon-figure>`;
 }
 
 /**
@@ -26,30 +30,50 @@ function articleWith(scenario, linkCount) {
 export async function measureFigureLinks(browser, origin, isSmokeTest) {
   for (const [name, scenario, fullLinkCount] of WORKLOADS.slice(0, isSmokeTest ? 1 : undefined)) {
     const linkCount = isSmokeTest ? 2 : fullLinkCount;
-    const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
-    const body = articleWith(scenario, linkCount);
-    await page.route("**/links.html", (route) => route.fulfill({ contentType: "text/html", body }));
-    await page.goto(`${origin}/links.html`);
-    await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-    console.log(`${linkCount} links, ${name}`, await page.evaluate(timeClicks));
-    await page.close();
+    const times = await measureIn(browser, origin, articleWith(scenario, linkCount), "a[data-do]");
+    console.log(`${linkCount} links, ${name}`, {
+      "first link, ms": times[0],
+      "last link": times.at(-2),
+      "second click": times.at(-1),
+    });
+  }
+
+  for (const setting of SETTINGS.slice(0, isSmokeTest ? 1 : undefined)) {
+    const times = await measureIn(browser, origin, articleWith("monitors 5", 1, `vary="${setting}"`), "input[name]");
+    console.log(setting, { "each value, ms": times.slice(0, -1), "second click": times.at(-1) });
   }
 }
 
-/** Runs in the page. Clicks the links in order, and then the last one again. */
-async function timeClicks() {
-  /** @param {HTMLElement} link */
-  const timeClick = async (link) => {
+/**
+ * Opens an article, and times the clicks on the elements that match `selector`.
+ * @param {Awaited<ReturnType<typeof import("../tests/e2e/browser.mjs").launch>>} browser
+ * @param {string} origin
+ * @param {string} body
+ * @param {string} selector
+ */
+async function measureIn(browser, origin, body, selector) {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
+  await page.route("**/links.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto(`${origin}/links.html`);
+  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  const times = await page.locator(selector).filter({ visible: true }).evaluateAll(timeClicks);
+  await page.close();
+  return times;
+}
+
+/**
+ * Runs in the page. Clicks the elements in order, and then the last one again.
+ * @param {HTMLElement[]} elements
+ */
+async function timeClicks(elements) {
+  const times = [];
+  for (const element of [...elements, elements.at(-1)]) {
     await new Promise((resolve) => setTimeout(resolve, 100));
     const start = performance.now();
-    link.click();
+    element.click();
     // The figure renders in a microtask.
     await Promise.resolve();
-    return Math.round(performance.now() - start);
-  };
-
-  const links = [...document.querySelectorAll("a")];
-  const times = [];
-  for (const link of links) times.push(await timeClick(link));
-  return { "first link, ms": times[0], "last link": times.at(-1), "second click": await timeClick(links.at(-1)) };
+    times.push(Math.round(performance.now() - start));
+  }
+  return times;
 }

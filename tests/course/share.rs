@@ -12,6 +12,7 @@ use monscope_test_support::cases::{sample, scaled};
 use monscope_test_support::dice::Dice;
 use monscope_view::editor::Draft;
 use monscope_view::figure::spec::FigureSpec;
+use monscope_view::figure::variants::Variants;
 use monscope_view::page_url::AddressBar;
 use monscope_view::phrase;
 use monscope_view::share::{Opening, Sender, Shared, file_errors};
@@ -371,4 +372,23 @@ fn a_draft_that_only_shows_the_users_run_is_shared_at_their_moment() {
 
     let shared = sender.share(Some(&Draft::from_run(&sender.player, None)), Opening::Now);
     assert_eq!((shared.moment, shared.omissions), (Some(sender.player.moment()), Vec::new()));
+}
+
+#[test]
+fn a_figure_links_to_its_current_value() {
+    let attribute = |name: &str| match name {
+        "scenario" => Some("leader-dies".to_owned()),
+        "vary" => Some("mon_election_timeout=1s,5s,10s".to_owned()),
+        _ => None,
+    };
+    let variants = Variants::parse("", &attribute, &[]).expect("a figure");
+    for (spec, seconds) in variants.specs().iter().zip([1, 5, 10]) {
+        let options = Shared::from_figure(spec, &spec.new_player()).options();
+        assert_eq!(options.scenario.is_some(), seconds == 5, "only the unchanged story is named");
+        if let Some(text) = options.text {
+            let scenario = monscope_core::scenario::parse(&text).expect("a scenario");
+            assert_eq!(scenario.options.mon_election_timeout.as_micros(), seconds * 1_000_000);
+            assert!(scenario.notes.is_empty());
+        }
+    }
 }

@@ -52,12 +52,12 @@ test("a click applies the first possible action, and plays to its conclusion", S
     await monitor("a").click();
     await stopped();
     assert.deepEqual((await transitions()).filter((name) => !name.endsWith("epoch")), ["0 crash", "1 crown"]);
-    assert.match(await caption(), /mon\.b is leading/);
+    assert.match(await caption(), /mon\.b leads/);
     assert.equal(await tooltip("a"), "Restart mon.a");
 
     await monitor("a").click();
     await stopped();
-    assert.match(await caption(), /mon\.a is leading/);
+    assert.match(await caption(), /mon\.a leads/);
     assert.deepEqual(await boxes(), initialBoxes);
 
     await page.page.emulateMedia({ media: "print" });

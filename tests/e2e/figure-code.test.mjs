@@ -131,14 +131,14 @@ test("an untouched figure prints its step, and a figure that the reader has move
       return text;
     };
     const untouched = await print();
-    assert.match(untouched, /^2\d\.\d+\ss.*down.*mon\.b is leading.*Elector::victory/s);
+    assert.match(untouched, /^2\d\.\d+\ss.*down.*mon\.b leads.*Elector::victory/s);
     assert.doesNotMatch(untouched, /mon\.a is leading/);
     assert.equal(await timeOf(page), 10_000);
     await page.page.getByRole("slider").press("End");
     const moved = await print();
     assert.match(moved, /^16\.000\ss.*mon\.a is leading/s);
     assert.match(moved, /Waiting for mon\.b.*Elector::victory/s);
-    assert.doesNotMatch(moved, /mon\.b is leading|mon\.b won/);
+    assert.doesNotMatch(moved, /mon\.b leads|mon\.b won/);
   }));
 
 const WALK = `<p><a href="#f" data-do="kill a" data-play="defer on c">mon.c defers</a>, and

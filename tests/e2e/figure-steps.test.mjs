@@ -95,7 +95,7 @@ test("Play finishes a step or plays the next, and a false claim is reported with
     const errors = await open(page, "/examples/operations.html");
     const { figure, button, steps, current, play } = findFigure(page.page, "replace");
     const joined = await play(steps.nth(1));
-    assert.equal(joined.caption, "mon.a is leading a quorum of 3 of the 4 monitors.");
+    assert.equal(joined.caption, "mon.a leads. mon.d took 10.0 s to join. Map updates were blocked for 10.0 s.");
     await figure.getByRole("slider").fill("300");
     assert.deepEqual(await play(button("Play")), joined);
     for (const name of ["remove mon.b", "two monitors fail", "mon.b fails"]) {

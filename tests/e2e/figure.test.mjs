@@ -60,7 +60,7 @@ test("links apply an action, play a phase and show a monitor, by keyboard", () =
     assert.equal(await link("mon.b").getAttribute("data-state"), "peon");
     await link("Kill").press("Enter");
     await stopped();
-    assert.equal(await caption(), "mon.b is leading a quorum of 4 of the 5 monitors.");
+    assert.match(await caption(), /^mon\.b leads\. Map updates were blocked for 1\d\.\d s\.$/);
     assert.equal(await link("mon.b").getAttribute("data-state"), "leader");
     assert.equal((await heard("victory")).at(-1).leader, 1);
     assert.equal(await figure.locator(".scrubber .long:visible").count(), 2, "Detect and Wait stand out");

@@ -48,6 +48,27 @@ class Steps(FigureDocumentation):
         ):
             self.assertIn(part, html)
 
+    def test_roles_can_set_a_value_and_an_unknown_one_warns(self) -> None:
+        self.write("index", """
+            :mon-do:`Five <set monitors=5; kill a; kill b; expect leader c>` :mon-do:`set monitors=3`
+
+            :mon-do:`Seven <set monitors=7; kill a>`
+
+            .. mon-figure::
+               :name: size
+               :steps:
+               :vary: monitors=3,5
+
+               monitors 3
+        """)
+        html = self.html("index.rst:3: WARNING: monscope: `monitors=7` is not in the figure's `vary`")
+        for part in (
+            '<a data-do="kill a; kill b" data-expect="leader c" data-set="monitors=5" href="#size">Five</a>',
+            '<a data-set="monitors=3" href="#size">monitors=3</a>',
+            'vary="monitors=3,5"',
+        ):
+            self.assertIn(part, html)
+
     def test_roles_can_play_to_a_call_and_a_missing_call_warns(self) -> None:
         self.write("index", """
             :mon-do:`Defer <failover: kill a; play Elector::defer on c; expect state c electing>`

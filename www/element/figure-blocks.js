@@ -3,7 +3,8 @@
 import "./monscope-figure.js";
 import { readText } from "./telling.js";
 
-const OPTIONS = "id scenario src from to loop autoplay steps view mon function seed theme lang actions page".split(" ");
+const OPTIONS =
+  "id scenario src from to loop autoplay steps view mon function seed theme lang actions vary page".split(" ");
 const OPTION_LINE = new RegExp(`^\\s*:(name|${OPTIONS.join("|")}):(.*)\n?`);
 const MAX_PRINT_DELAY_MS = 20_000;
 

@@ -13,6 +13,7 @@ export type { Action, Cluster, ClusterEvent, SavedScenario, Scenario, Snapshot }
  * | `loop`, `autoplay` | flags: repeat playback, and start it when the figure is visible |
  * | `steps` | flag: the links are steps, and each always starts from the state in which the previous one stops |
  * | `actions` | one button for each action: `kill b; restart a`. With `*`, a click on a monitor applies it: `kill *` |
+ * | `vary` | a setting and two to six values, which the reader can choose: `monitors=3,5,7` |
  * | `view` | `cluster`, `sequence` or `code` |
  * | `mon`, `function` | for the code view: the monitor to follow, and the function to show, such as `defer` |
  * | `page` | the URL of the full page, for the link *Open in monscope*; an empty value hides the link |
@@ -20,10 +21,10 @@ export type { Action, Cluster, ClusterEvent, SavedScenario, Scenario, Snapshot }
  *
  * A link to the figure's `id` controls it if the link has `data-do="kill a"`, `data-play="vote"`, `data-play="22s"`,
  * `data-play="defer on c"` or `data-mon="b"`. With `steps`, `data-reset` starts a step at `from`, and
- * `data-expect="leader b"` states its outcome.
+ * `data-expect="leader b"` states its outcome. `data-set="monitors=5"` chooses a value of `vary`, and starts at `from`.
  *
  * The figure has the CSS custom properties and events of `<mon-scope>`, except `monscope-answer`. Its parts are
- * `stage`, `caption`, `time`, `tools` and `code`.
+ * `stage`, `caption`, `time`, `values`, `tools` and `code`.
  */
 export interface MonFigureElement extends HTMLElement {
   /**
@@ -43,6 +44,7 @@ export interface MonFigureAttributes {
   autoplay?: boolean | "";
   steps?: boolean | "";
   actions?: string;
+  vary?: string;
   view?: "cluster" | "sequence" | "code";
   mon?: string;
   function?: string;

@@ -7,9 +7,9 @@ const WASM = new URL("monscope-figure-app_bg.wasm", import.meta.url);
 const SHEET = new URL("figure.sheet.txt", import.meta.url);
 
 /** A change to one of these restarts the figure. The style sheet handles `theme`. */
-const ATTRIBUTES = "scenario src from to loop autoplay steps view mon function seed actions page".split(" ");
-const LINK = 'a[href*="#"]:is([data-do], [data-play], [data-mon], [data-reset])';
-const LINK_ATTRIBUTES = ["href", "data-do", "data-play", "data-mon", "data-reset", "data-expect"];
+const ATTRIBUTES = "scenario src from to loop autoplay steps view mon function seed actions vary page".split(" ");
+const LINK = 'a[href*="#"]:is([data-do], [data-play], [data-mon], [data-reset], [data-set])';
+const LINK_ATTRIBUTES = ["href", "data-do", "data-play", "data-mon", "data-reset", "data-set", "data-expect"];
 /** The longest time that a distant figure waits for the page to be idle. */
 const IDLE_TIMEOUT_MS = 1000;
 
@@ -30,8 +30,11 @@ const room = sheetsOf(`
     :host([view=code]) > ::before { --default-height: clamp(490px, 100vh - 150px, 880px); }
     :host([view=code][actions]) > ::before { --default-height: clamp(540px, 100vh - 100px, 930px); }
   }
+  :host([vary]:not([view=sequence])) > * { --values-height: 64px; }
   :host > :is(slot, .page) { display: flex; position: relative; height: 100%; container-type: inline-size; }
-  :is(slot, .page)::before { content: ""; height: var(--monscope-height, var(--default-height)); }
+  :is(slot, .page)::before {
+    content: ""; height: var(--monscope-height, calc(var(--default-height) + var(--values-height, 0px)));
+  }
   slot { font-size: 0; background: #8881; }
   ::slotted(*) {
     position: absolute !important; inset: 0; width: 100% !important; height: 100% !important; margin: 0 !important;
@@ -363,7 +366,7 @@ class MonFigure extends Base {
       if (!isDeck) link.focus({ preventScroll: true });
       figure.#follow(link);
       // A badge already shows its monitor's state in the text.
-      if (!isDeck && link.matches("[data-do], [data-play], [data-reset]")) reveal(figure, link);
+      if (!isDeck && link.matches("[data-do], [data-play], [data-reset], [data-set]")) reveal(figure, link);
     }
     const hasLeft = event.type === "focusout" || (event.type === "pointerout" && link !== document.activeElement);
     figure.#highlighted = hasLeft ? undefined : link;

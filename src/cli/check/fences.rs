@@ -21,7 +21,7 @@ pub(crate) struct BlockKind {
 pub(super) const FIGURE_BLOCK: BlockKind = BlockKind {
     language: "mon-figure",
     tag: "mon-figure",
-    options: "id scenario src from to loop autoplay steps view mon function seed theme lang actions page",
+    options: "id scenario src from to loop autoplay steps view mon function seed theme lang actions vary page",
     scripts: &["monscope-blocks.js?", "figure-blocks.js?"],
 };
 pub(super) const SCOPE_BLOCK: BlockKind = BlockKind {

@@ -62,7 +62,7 @@ fn check_stray_attribute(node: Node, href: &str, figures: &[Figure]) -> Option<P
 
     let attribute = control_attribute(element).unwrap_or("data-expect");
     let message = format!("`{attribute}` has no effect, because this is not a figure link");
-    let advice = "a figure link is an <a> with href=\"#ID\" and data-do, data-play, data-reset or data-mon";
+    let advice = "a figure link is an <a> with href=\"#ID\" and data-do, data-play, data-set, data-reset or data-mon";
     Some(link_problem(node, kind, &message).help(advice))
 }
 
@@ -70,8 +70,8 @@ fn control_attribute(element: &NodeData) -> Option<&'static str> {
     CONTROL_ATTRIBUTES.into_iter().find(|name| element.has_attribute(name))
 }
 
-/// Whether an element has an attribute that only monscope uses. Media players and forms also use `data-play` and
-/// `data-reset`.
+/// Whether an element has an attribute that only monscope uses. Media players and forms also use `data-play`,
+/// `data-set` and `data-reset`.
 fn has_own_attribute(element: &NodeData) -> bool {
     ["data-do", "data-mon", "data-expect"].iter().any(|name| element.has_attribute(name))
 }

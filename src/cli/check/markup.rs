@@ -6,7 +6,7 @@ use super::dom::{Node, NodeData};
 use super::{fences, text};
 
 /// The attributes that make a link control a figure.
-pub(super) const CONTROL_ATTRIBUTES: [&str; 4] = ["data-do", "data-play", "data-mon", "data-reset"];
+pub(super) const CONTROL_ATTRIBUTES: [&str; 5] = ["data-do", "data-play", "data-mon", "data-reset", "data-set"];
 
 /// An element, and the numbers of elements and `<h1>` headings up to it. The contents of figures are not counted.
 #[derive(Clone, Copy)]

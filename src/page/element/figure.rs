@@ -5,7 +5,8 @@ use std::rc::Rc;
 use js_sys::{Array, Function};
 use monscope_core::player::api::calls::Problem;
 use monscope_core::scenario::syntax::DocError;
-use monscope_view::figure::spec::{FigureSpec, FigureView};
+use monscope_view::figure::spec::FigureView;
+use monscope_view::figure::variants::Variants;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlElement;
 use yew::{Callback, html};
@@ -47,14 +48,14 @@ impl MountedFigure {
 
         let link_elements = call_for_elements(&find_links);
         let to_problem = |error| to_js(&Problem::new(&error, lang));
-        let spec = parse_spec(&host, text, &link_elements).map_err(to_problem)?;
+        let variants = parse_figure(&host, text, &link_elements).map_err(to_problem)?;
 
-        let run = RunHandle::for_figure(spec.new_player());
+        let run = RunHandle::for_figure(variants.specs()[variants.starting_value()].new_player());
         let events = ElementEvents::new(host.clone(), &run, lang);
         let on_error = Callback::from(move |error| events.report_errors(&[error]));
-        let controller = Controller::new(run, spec, lang, on_error);
+        let controller = Controller::new(run, variants, lang, on_error);
         let make_error = || to_js(&cannot_render_error(lang));
-        let ring = match controller.spec.view {
+        let ring = match controller.spec().view {
             FigureView::Cluster | FigureView::Code(_) => {
                 Some(Ring::for_figure(container, &controller.run, lang).ok_or_else(make_error)?)
             }
@@ -87,12 +88,12 @@ impl MountedFigure {
         if !have_changed || !has_steps {
             return true;
         }
-        parse_spec(&self.host, &self.text, &elements).is_ok_and(|spec| spec == self.controller.spec)
+        parse_figure(&self.host, &self.text, &elements).is_ok_and(|variants| variants == self.controller.variants)
     }
 
     /// Highlights the monitor that `link` refers to. `None` clears the highlight.
     pub fn highlight(&self, link: Option<&HtmlElement>) {
-        self.controller.set_mentioned_mon(link.and_then(|link| self.links.parse(link).ok()?.monitor));
+        self.controller.set_mentioned_mon(link.and_then(|link| self.links.monitor_of(link)));
     }
 
     pub fn unmount(self) {
@@ -106,7 +107,7 @@ fn call_for_elements(function: &Function) -> Vec<HtmlElement> {
     elements.into_iter().map(JsCast::unchecked_into).collect()
 }
 
-fn parse_spec(host: &HtmlElement, text: &str, links: &[HtmlElement]) -> Result<FigureSpec, DocError> {
+fn parse_figure(host: &HtmlElement, text: &str, links: &[HtmlElement]) -> Result<Variants, DocError> {
     let link_attributes: Vec<_> = links.iter().map(ProseLinks::attributes).collect();
-    FigureSpec::parse(text, &|name| host.get_attribute(name), &link_attributes)
+    Variants::parse(text, &|name| host.get_attribute(name), &link_attributes)
 }

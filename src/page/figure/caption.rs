@@ -41,7 +41,7 @@ pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html 
 
     // Pass the longest note to the style sheet, which reserves room for it so that the layout does not shift when the
     // caption changes.
-    let scenario = &controller.spec.scenario;
+    let scenario = &controller.variants.specs()[controller.variants.starting_value()].scenario;
     let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, controller.lang));
     let longest_note = notes.max_by_key(|text| text.len()).map(str::to_owned);
 

@@ -26,12 +26,12 @@ pub(super) fn ClickHint(ClickHintProps { controller, ring }: &ClickHintProps) ->
     let ring = ring.clone();
     use_effect(move || ring.set_click_labels(labels));
 
-    html! { <p class="click-hint">{ controller.spec.clicks.hint(controller.lang) }</p> }
+    html! { <p class="click-hint">{ controller.spec().clicks.hint(controller.lang) }</p> }
 }
 
 /// Returns the label of the action that a click would apply, for each monitor.
 fn action_labels(controller: &Controller) -> Vec<Option<String>> {
-    let scenario = &controller.spec.scenario;
+    let scenario = &controller.spec().scenario;
     let label_of = |index: usize| {
         let action = chosen_action(controller, MonId(index as u8))?;
         Some(action_label(&action, scenario, controller.lang))
@@ -40,12 +40,12 @@ fn action_labels(controller: &Controller) -> Vec<Option<String>> {
 }
 
 fn chosen_action(controller: &Controller, mon: MonId) -> Option<Action> {
-    controller.run.with_player(|player| controller.spec.clicks.choose(player.world(), mon).cloned())
+    controller.run.with_player(|player| controller.spec().clicks.choose(player.world(), mon).cloned())
 }
 
 /// Returns the click handler for an ancestor of the ring, if the figure needs one.
 pub(super) fn on_click(controller: &Rc<Controller>) -> Option<Callback<MouseEvent>> {
-    if controller.spec.clicks.is_empty() {
+    if controller.spec().clicks.is_empty() {
         return None;
     }
 
@@ -58,7 +58,7 @@ pub(super) fn on_click(controller: &Rc<Controller>) -> Option<Callback<MouseEven
 
 /// Returns the key handler for an ancestor of the ring, if the figure needs one.
 pub(super) fn on_key_down(controller: &Rc<Controller>) -> Option<Callback<KeyboardEvent>> {
-    if controller.spec.clicks.is_empty() {
+    if controller.spec().clicks.is_empty() {
         return None;
     }
 

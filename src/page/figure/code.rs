@@ -105,7 +105,8 @@ pub(super) fn Code(CodeProps { controller, code }: &CodeProps) -> Html {
     let (mon, function, event, is_up) = use_run_at(UpdateRate::Text, run, {
         let controller = controller.clone();
         move |run| {
-            let focus = Focus::new(&controller, code);
+            // After a change of the value, this runs before the component gets its new properties.
+            let focus = Focus::new(&controller, controller.spec().code().unwrap_or(code));
             let (mon, event) = match controller.selected_decision() {
                 Some((mon, event)) => (mon, Some(event)),
                 None => (focus.mon, search.borrow_mut().latest(run, focus)),

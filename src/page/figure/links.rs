@@ -5,10 +5,10 @@
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
-use monscope_core::mon::{Rank, State};
+use monscope_core::mon::{MonId, Rank, State};
 use monscope_core::scenario::syntax::DocError;
 use monscope_view::draw::{HUES, Palette};
-use monscope_view::figure::links::{LinkAttributes, ProseLink, badge_colors};
+use monscope_view::figure::links::{LinkAttributes, badge_colors};
 use monscope_view::stage::scene::MonScene;
 use monscope_view::wording::state_name;
 use web_sys::HtmlElement;
@@ -18,6 +18,8 @@ use crate::state::{Subscription, UpdateRate};
 
 /// The attribute that repeats a badge's `title` if a figure has set it, to distinguish it from the author's.
 const DEFAULT_TITLE_ATTRIBUTE: &str = "data-default-title";
+
+const BADGE_COLOR_PROPERTIES: [&str; 3] = ["--mon-edge", "--mon-ink", "--mon-fill"];
 
 /// The links in the host page's text that control a figure or show a monitor's state as a badge.
 pub(crate) struct ProseLinks {
@@ -90,18 +92,32 @@ impl ProseLinks {
         has_changed
     }
 
-    pub(crate) fn parse(&self, link: &HtmlElement) -> Result<ProseLink, DocError> {
-        Self::attributes(link).parse(&self.controller.spec.scenario)
+    /// Returns the monitor that a badge names, if it exists under the current value.
+    pub(crate) fn monitor_of(&self, link: &HtmlElement) -> Option<MonId> {
+        Self::attributes(link).find_monitor(&self.controller.spec().scenario).ok()?
+    }
+
+    /// Returns the error of each link, in document order.
+    fn parse_errors(&self) -> Vec<Option<DocError>> {
+        let variants = &self.controller.variants;
+        let links: Vec<LinkAttributes> = self.elements.borrow().iter().map(Self::attributes).collect();
+        let values = variants.written_values(&links);
+        links.iter().zip(values).map(|(link, value)| variants.parse_link(value, link).err()).collect()
     }
 
     pub(crate) fn errors(&self) -> Vec<DocError> {
-        self.elements.borrow().iter().filter_map(|link| self.parse(link).err()).collect()
+        self.parse_errors().into_iter().flatten().collect()
     }
 
     pub(crate) fn follow(&self, link: &HtmlElement) {
-        match self.steps().iter().position(|step| step == link) {
-            Some(index) => self.controller.follow_link(index),
-            None => self.controller.show_errors(Vec::from_iter(self.parse(link).err())),
+        if let Some(index) = self.steps().iter().position(|step| step == link) {
+            self.controller.follow_link(index);
+            return;
+        }
+
+        let index = self.elements.borrow().iter().position(|element| element == link);
+        if let Some(error) = index.and_then(|index| self.parse_errors().swap_remove(index)) {
+            self.controller.show_errors(vec![error]);
         }
     }
 
@@ -127,7 +143,7 @@ impl ProseLinks {
             let is_marked = marked_link.as_ref() == Some(link);
             let _ = link.toggle_attribute_with_force("data-active", is_marked && is_playing);
         }
-        if self.controller.spec.has_steps {
+        if self.controller.spec().has_steps {
             self.set_current_step(marked_link);
         }
     }
@@ -162,8 +178,9 @@ impl ProseLinks {
     fn update_badges(&self) {
         let scene = self.controller.run.scene();
         for link in self.elements.borrow().iter().filter(|link| link.has_attribute("data-mon")) {
-            if let Some(monitor) = self.parse(link).ok().and_then(|link| scene.mon(link.monitor?)) {
-                self.update_badge(link, monitor);
+            match self.monitor_of(link).and_then(|mon| scene.mon(mon)) {
+                Some(monitor) => self.update_badge(link, monitor),
+                None => clear_badge(link),
             }
         }
     }
@@ -176,11 +193,26 @@ impl ProseLinks {
         set_default_title(link, state_name(state, self.controller.lang));
 
         let palette_colors = self.palette_colors.borrow();
-        for (property, hue) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_colors(monitor)) {
+        for (property, hue) in BADGE_COLOR_PROPERTIES.into_iter().zip(badge_colors(monitor)) {
             let color = HUES.iter().position(|name| *name == hue).and_then(|index| palette_colors.get(index));
             let _ = link.style().set_property(property, color.map_or("", String::as_str));
         }
     }
+}
+
+/// Empties the badge of a monitor that the current value of `vary` lacks.
+fn clear_badge(link: &HtmlElement) {
+    if !link.has_attribute("data-state") {
+        return;
+    }
+
+    for attribute in ["data-state", "data-rank"] {
+        let _ = link.remove_attribute(attribute);
+    }
+    for property in BADGE_COLOR_PROPERTIES {
+        let _ = link.style().remove_property(property);
+    }
+    set_default_title(link, "");
 }
 
 /// Sets the link's `title`, unless its author has set one.

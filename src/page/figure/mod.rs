@@ -7,6 +7,7 @@ mod controller;
 mod links;
 mod print;
 mod scrubber;
+mod values;
 mod view;
 
 use std::rc::Rc;
@@ -31,6 +32,7 @@ pub(crate) use controller::Controller;
 pub(crate) use links::ProseLinks;
 use print::{Part, Printed};
 use scrubber::Scrubber;
+use values::Values;
 use view::View;
 
 #[derive(PartialEq, Properties)]
@@ -54,15 +56,17 @@ pub(crate) fn Figure(FigureProps { controller, links, ring, page_url }: &FigureP
     let rerender = use_force_update();
     use_visibility(&root, controller, &rerender);
     use_host_style(&root, ring.as_ref(), links);
+    // The notice about rules depends on the value.
+    use_controller(controller, Controller::value);
 
     let run = &controller.run;
     let lang = controller.lang;
-    let title = controller.spec.scenario.title_in(lang);
+    let title = controller.spec().scenario.title_in(lang);
     let label = if title.is_empty() { lang.text(phrase::FigureLabel) } else { title };
     let full_page_link = page_url.clone().map(|url| {
         let controller = controller.clone();
         page_link(url, phrase::FigureOpen, lang, move || {
-            controller.run.with_player(|player| Shared::from_figure(&controller.spec, player).options())
+            controller.run.with_player(|player| Shared::from_figure(controller.spec(), player).options())
         })
     });
 
@@ -81,7 +85,7 @@ pub(crate) fn Figure(FigureProps { controller, links, ring, page_url }: &FigureP
                     onkeydown={clicks::on_key_down(controller)}>
                     <Printed {controller} part={Part::Clock} />
                     <Clock {controller} />
-                    if let Some(ring) = ring && !controller.spec.clicks.is_empty() {
+                    if let Some(ring) = ring && !controller.spec().clicks.is_empty() {
                         <ClickHint {controller} ring={ring.clone()} />
                     }
                     <Printed {controller} part={Part::View} />
@@ -91,10 +95,14 @@ pub(crate) fn Figure(FigureProps { controller, links, ring, page_url }: &FigureP
                 <Printed {controller} part={Part::Caption} />
                 <Caption {controller} />
                 <Playback {controller} />
-                if !controller.spec.actions.is_empty() {
+                if controller.variants.axis().is_some() {
+                    <Printed {controller} part={Part::Values} />
+                    <Values {controller} />
+                }
+                if !controller.spec().actions.is_empty() {
                     <Actions {controller} />
                 }
-                if let Some(code) = controller.spec.code() {
+                if let Some(code) = controller.spec().code() {
                     <Code {controller} {code} />
                 }
                 { full_page_link }
@@ -208,25 +216,29 @@ fn Playback(ControllerProps { controller }: &ControllerProps) -> Html {
 
 #[component]
 fn Actions(ControllerProps { controller }: &ControllerProps) -> Html {
-    let is_redundant_by_action: Vec<bool> = use_controller(controller, |Controller { run, spec, .. }| {
-        run.with_player(|player| spec.actions.iter().map(|action| player.world().is_redundant(action)).collect())
+    let buttons: Vec<(Action, bool)> = use_controller(controller, |controller| {
+        let actions = &controller.spec().actions;
+        controller.run.with_player(|player| {
+            actions.iter().map(|action| (action.clone(), player.world().is_redundant(action))).collect()
+        })
     });
 
-    let render_button = |(action, is_redundant): (&Action, bool)| {
-        let actions = [action.clone()];
+    let render_button = |(action, is_redundant): (Action, bool)| {
+        let label = action_label(&action, &controller.spec().scenario, controller.lang);
+        let actions = [action];
         let onclick =
             (!is_redundant).then(|| callback(controller, move |controller, _| controller.apply_actions(&actions)));
         // Use `aria-disabled`: with `disabled`, the button that was just pressed would lose the keyboard focus.
         html! {
             <button type="button" class="line" aria-disabled={is_redundant.then_some("true")} {onclick}>
-                { action_label(action, &controller.spec.scenario, controller.lang) }
+                { label }
             </button>
         }
     };
 
     html! {
         <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.text(phrase::FigureActions)}>
-            { for controller.spec.actions.iter().zip(is_redundant_by_action).map(render_button) }
+            { for buttons.into_iter().map(render_button) }
         </div>
     }
 }

@@ -17,6 +17,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::Controller;
+use super::values::printed_values;
 use crate::browser::print::{fill_while_printing, scalable_svg};
 use crate::browser::use_element;
 use crate::stage::canvas::{measure_text_scale, read_palette};
@@ -31,6 +32,7 @@ pub(super) enum Part {
     Clock,
     View,
     Caption,
+    Values,
 }
 
 #[derive(PartialEq, Properties)]
@@ -49,20 +51,26 @@ pub(super) fn Printed(PrintedProps { controller, part }: &PrintedProps) -> Html 
         fill_while_printing(element, move |container| render(&controller, part, container))
     });
 
-    html! { <div class={classes!("printed", (part == Part::View).then_some("printed-view"))} ref={node}></div> }
+    let part_class = match part {
+        Part::View => Some("printed-view"),
+        Part::Values => Some("printed-values"),
+        Part::Clock | Part::Caption => None,
+    };
+    html! { <div class={classes!("printed", part_class)} ref={node}></div> }
 }
 
 fn render(controller: &Controller, part: Part, container: &Element) -> String {
     let lang = controller.lang;
     let images = |phases: &Phases, player: &Player| render_images(controller, phases, player, container);
     let Some(subject) = controller.printed_subject() else {
-        // The live clock and caption are printed as they are.
+        // The live clock, caption and values are printed as they are.
         return if part == Part::View { controller.run.phases(images) } else { String::new() };
     };
 
     let player = &subject.player;
     match part {
         Part::Clock => format!(r#"<b class="figure-clock">{}</b>"#, escape_xml(&player.clock_text(lang))),
+        Part::Values => printed_values(controller, &subject),
         Part::View => images(&Phases::analyzed(player), player),
         Part::Caption => {
             let text = escape_xml(&subject.clip.caption(player, &Phases::analyzed(player), lang).text());
@@ -75,7 +83,7 @@ fn render(controller: &Controller, part: Part, container: &Element) -> String {
 fn render_images(controller: &Controller, phases: &Phases, player: &Player, container: &Element) -> String {
     let lang = controller.lang;
     let text_scale = read_palette(container).map_or(1.0, |palette| measure_text_scale(&palette.font));
-    let render_image = |(class, width)| match controller.spec.view {
+    let render_image = |(class, width)| match controller.spec().view {
         FigureView::Cluster | FigureView::Code(_) => {
             let viewport = StageViewport { width, height: CLUSTER_HEIGHT, text_scale, reserved_areas: Vec::new() };
             Some(cluster_image(class, phases, player, &viewport, lang))

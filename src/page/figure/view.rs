@@ -47,7 +47,7 @@ fn followed_mon(controller: &Controller) -> Option<MonId> {
     if let Some((mon, _)) = controller.selected_decision() {
         return Some(mon);
     }
-    match controller.spec.code() {
+    match controller.spec().code() {
         Some(code) => Some(Focus::new(controller, code).mon),
         None => controller.linked_call().map(|call| call.target.mon),
     }

@@ -7,6 +7,7 @@ monscope_core::phrases! {
     FigureActions = "Actions",
     FigureFastForward = "fast-forward",
     FigurePosition = "{phase}, {time}",
+    VaryCannotReplay = "The figure has started over, because your actions are impossible with `{setting}`: {error}",
     EmbedFigure = "Figure",
     EmbedApplication = "Application",
 }

@@ -238,12 +238,15 @@ impl FunctionCall {
         note::line(&text.text(lang))
     }
 
+    pub(super) fn sends_collect(&self, player: &Player) -> bool {
+        let collect = CallTarget { function: "collect", ..self.target };
+        matches!(self.target.function, "leader_init" | "collect") && collect.call_in(player, self.decision).is_some()
+    }
+
     /// Says what the monitor decided, and why.
     pub(super) fn explanation(&self, player: &Player, lang: Lang) -> Option<Line> {
         // Recovery starts in the decision that wins the election, whose sentence is only about the votes.
-        let collect = CallTarget { function: "collect", ..self.target };
-        if matches!(self.target.function, "leader_init" | "collect") && collect.call_in(player, self.decision).is_some()
-        {
+        if self.sends_collect(player) {
             return Some(phrase::FigureCollect.with("mon", full_name(player, self.target.mon)).line(lang));
         }
         DecisionCode::new(Listings::embedded(), player, self.decision.id, lang).map(|code| code.sentence)

@@ -1,7 +1,5 @@
 //! Checks a figure and its links without a browser, as a reader who follows the links in order would see them.
 
-use std::rc::Rc;
-
 use monscope_core::input::source_errors::source_errors;
 use monscope_core::lint::{Linter, Severity};
 use monscope_core::mon::Time;
@@ -15,14 +13,14 @@ use monscope_core::sim::Action;
 use monscope_core::text::Lang;
 
 use super::calls::{CallTarget, check_class};
+use super::check_links::check_links;
 use super::clip::Clip;
-use super::cue::FigurePosition;
-use super::effects::{check_buttons, check_effects, find_useless_action};
+use super::effects::check_buttons;
 use super::links::LinkAttributes;
 use super::mistakes::{check_controls, offered_actions};
-use super::planner::{Plan, Planner};
 use super::spec::{FigureSpec, attribute_error, without_secrets};
 use super::subject::{Subject, link_ends};
+use super::variants::Variants;
 use crate::phrase;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,6 +46,10 @@ impl Finding {
     const fn about_figure(kind: FindingKind, error: DocError) -> Self {
         Self { link: None, kind, error }
     }
+
+    fn has_place_of(&self, other: &Self) -> bool {
+        self.link == other.link && self.error.line == other.error.line && self.error.path == other.error.path
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -67,8 +69,8 @@ pub fn check_figure(
     lang: Lang,
 ) -> FigureReport {
     let mut report = FigureReport { captions: vec![None; links.len()], ..FigureReport::default() };
-    let spec = match FigureSpec::parse(text, get_attribute, links) {
-        Ok(spec) => spec,
+    let variants = match Variants::parse(text, get_attribute, links) {
+        Ok(variants) => variants,
         Err(first_error) => {
             for source_error in source_errors(text, first_error) {
                 report.findings.push(Finding::about_figure(FindingKind::Invalid, source_error.error));
@@ -77,48 +79,56 @@ pub fn check_figure(
             return report;
         }
     };
+
+    let starting_value = variants.starting_value();
+    let spec = &variants.specs()[starting_value];
     report.start = Some(spec.from);
-
-    // Read the text again, because the figure treats a reader's saved actions as the author's.
-    let mut scenario = parse(text).unwrap_or_else(|_| spec.scenario.clone());
-    scenario.seed = spec.scenario.seed;
-    scenario.monitors.clone_from(&spec.scenario.monitors);
-    let offered_actions = offered_actions(&spec, links);
-    report.findings = check_scenario(text, &scenario, &offered_actions);
-    report
-        .findings
-        .extend(check_buttons(&spec, &offered_actions).map(|error| Finding::about_figure(FindingKind::Invalid, error)));
-    let buttons = get_attribute("actions").map(without_secrets).unwrap_or_default();
-    check_controls(&spec, &buttons, links, &mut report.findings);
-    let mut planner = Planner::new(&spec, links);
-    let mut position = planner.opening(&spec);
-    report.findings.extend(check_code(&spec, get_attribute, links, &position.player));
-    report.findings.extend(check_notes(&spec, links, &position.player));
-
-    // Without `steps`, a link plays the reader's run, in which a button may have caused the phase or the call.
-    let follows_buttons = !spec.has_steps && (!spec.actions.is_empty() || !spec.clicks.is_empty());
-    let lacks_target = |error: &DocError| {
-        error.message.contains(phrase::FigureNoPhase) || error.message.contains(phrase::FigureNoNextCall)
-    };
-    for (index, link) in links.iter().enumerate() {
-        // A claim is tested only if its link plays.
-        let may_lack_target = follows_buttons && link.expect.is_none();
-        let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
-        match check_link(&spec, (link, index), &offered_actions, &mut planner, &mut position, lang, &mut add_finding) {
-            Ok(caption) => report.captions[index] = caption,
-            Err(error) if may_lack_target && lacks_target(&error) => add_finding(FindingKind::ProbableMistake, error),
-            Err(error) => add_finding(FindingKind::Invalid, error),
-        }
+    report.findings = check_setup(text, &variants, starting_value, get_attribute, links);
+    // Something that has no effect under one value may be the point of the comparison.
+    for value in (0..variants.specs().len()).filter(|value| *value != starting_value) {
+        let others = check_setup(text, &variants, value, get_attribute, links);
+        let is_repeated = |finding: &Finding| others.iter().any(|other| other.has_place_of(finding));
+        report.findings.retain(|finding| finding.kind == FindingKind::FalseClaim || is_repeated(finding));
     }
+    report.findings.extend(check_notes(spec, &variants.links_under(starting_value, links)));
+
+    check_links(&variants, links, lang, &mut report);
     report
 }
 
-/// Checks `mon` and `function`. `player` is at the figure's start.
+/// Checks the scenario, the controls and the code view under one value.
+fn check_setup(
+    text: &str,
+    variants: &Variants,
+    value: usize,
+    get_attribute: &dyn Fn(&str) -> Option<String>,
+    links: &[LinkAttributes],
+) -> Vec<Finding> {
+    let spec = &variants.specs()[value];
+    let links = &variants.links_under(value, links);
+
+    // Read the text again, because the figure treats a reader's saved actions as the author's.
+    let written = parse(text).ok().and_then(|written| variants.apply(value, &written).ok());
+    let mut scenario = written.unwrap_or_else(|| spec.scenario.clone());
+    scenario.seed = spec.scenario.seed;
+    scenario.monitors.clone_from(&spec.scenario.monitors);
+
+    let offered_actions = offered_actions(spec, links);
+    let mut findings = check_scenario(text, &scenario, &offered_actions);
+    if let Some(error) = check_buttons(spec, &offered_actions) {
+        findings.push(Finding::about_figure(FindingKind::Invalid, error));
+    }
+    let buttons = get_attribute("actions").map(without_secrets).unwrap_or_default();
+    check_controls(spec, &buttons, links, &mut findings);
+    findings.extend(check_code(spec, get_attribute, links));
+    findings
+}
+
+/// Checks `mon` and `function`.
 fn check_code(
     spec: &FigureSpec,
     get_attribute: &dyn Fn(&str) -> Option<String>,
     links: &[LinkAttributes],
-    player: &Player,
 ) -> Option<Finding> {
     let Some(code) = spec.code() else {
         let name = ["mon", "function"].into_iter().find(|name| get_attribute(name).is_some())?;
@@ -131,7 +141,7 @@ fn check_code(
     {
         return Some(Finding::about_figure(FindingKind::Invalid, error));
     }
-    check_call_is_shown(spec, code.target()?, links, player)
+    check_call_is_shown(spec, code.target()?, links, &spec.new_player())
 }
 
 /// Checks that the reader gets to see a call of the figure's function. `start` is at the figure's start.
@@ -165,7 +175,8 @@ fn check_call_is_shown(
 }
 
 /// Reports the first note that no link shows, in a figure whose events all come from its links.
-fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> Option<Finding> {
+fn check_notes(spec: &FigureSpec, links: &[LinkAttributes]) -> Option<Finding> {
+    let start = spec.new_player();
     // Actions at 0 s count as part of the cluster's setup.
     let has_own_actions = start.script().iter().any(|entry| entry.at >= spec.from && entry.at > Time::ZERO);
     let has_link_actions = links.iter().any(|link| link.actions.is_some());
@@ -187,65 +198,6 @@ fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> O
     let phrase = if spec.has_steps { phrase::FigureNoteSkipped } else { phrase::FigureNoteNeedsSteps };
     let message = phrase.with("time", seconds(first_hidden_at.since(Time::ZERO)));
     Some(Finding::about_figure(FindingKind::Invalid, DocError::new(Position::NOWHERE, message)))
-}
-
-/// Follows the link at `index` from `position`, and returns its final caption.
-fn check_link(
-    spec: &FigureSpec,
-    (attributes, index): (&LinkAttributes, usize),
-    offered_actions: &[Action],
-    planner: &mut Planner,
-    position: &mut Rc<FigurePosition>,
-    lang: Lang,
-    add_finding: &mut dyn FnMut(FindingKind, DocError),
-) -> Result<Option<String>, DocError> {
-    let link = attributes.parse(&spec.scenario)?;
-    if !attributes.is_step() {
-        if !link.claims.is_empty() {
-            return Err(attribute_error("data-expect", phrase::FigureClaimWithoutStep));
-        }
-        return Ok(None);
-    }
-
-    if !spec.has_steps {
-        if link.resets {
-            add_finding(FindingKind::Invalid, attribute_error("data-reset", phrase::FigureNeedsSteps));
-        } else if !link.claims.is_empty() {
-            add_finding(FindingKind::ProbableMistake, attribute_error("data-expect", phrase::FigureNeedsSteps));
-        }
-    }
-    if let Some(target) = &attributes.play
-        && let Some(error) = check_class("data-play", target, spec.scenario.edition)
-    {
-        add_finding(FindingKind::Invalid, error);
-    }
-
-    let Plan { start, cue, end } = planner.plan(spec, index, &|| position.clone())?;
-    if let Some(error) = check_effects(&link.actions, &start.as_ref().unwrap_or(position).player) {
-        // Without `steps`, the reader may give the action its effect with another link or a button.
-        let is_certain = spec.has_steps || find_useless_action(spec, &link.actions, offered_actions).is_some();
-        add_finding(if is_certain { FindingKind::Invalid } else { FindingKind::ProbableMistake }, error);
-    }
-    *position = end;
-
-    let player = &position.player;
-    // After a limit has stopped the run, the claims would be tested against stale state.
-    if !link.claims.is_empty() && player.is_full() {
-        return Err(attribute_error("data-expect", phrase::ClaimUnchecked));
-    }
-    for error in &cue.false_claims {
-        add_finding(FindingKind::FalseClaim, error.clone());
-    }
-
-    let mut phases = position.phases.clone();
-    phases.complete(player);
-    let caption = cue.clip.caption(player, &phases, lang).text();
-    let Some(call) = cue.call() else { return Ok(Some(caption)) };
-
-    // Without a browser, an author needs both which call this is and what the monitor decided.
-    let summary = call.summary(player, lang).text();
-    let explanation = if caption == summary { call.explanation(player, lang).map(|line| line.text()) } else { None };
-    Ok(Some([summary, explanation.unwrap_or(caption)].join(" ")))
 }
 
 /// Lists the mistakes of a scenario, which was read from `text`. `controls` are the actions that its figure offers.

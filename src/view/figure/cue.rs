@@ -57,12 +57,9 @@ impl Cue {
         let first_action = apply_actions(&link.actions, &mut position.player)?;
         position.phases.complete(&position.player);
 
-        let has_actions = first_action.is_some();
-        let mut cue = match link.play {
-            None => Self::without_target(spec, &position, has_actions),
-            Some(PlayTarget::Time(at)) => Self::until(spec, &position, at, has_actions)?,
-            Some(PlayTarget::Phase(kind)) => Self::of_phase(spec, &position, kind, has_actions)?,
-            Some(PlayTarget::Call(target)) => Self::until_call(spec, &position, target, first_action)?,
+        let mut cue = match Self::for_target(spec, &position, link.play, first_action) {
+            Err(_) if link.is_target_optional => Self::until_conclusion(spec, &position),
+            cue => cue?,
         };
         cue.actions.clone_from(&link.actions);
         // Count the applied actions up to the first one that differs from those that the notes describe.
@@ -75,6 +72,23 @@ impl Cue {
         Ok((cue, position))
     }
 
+    /// `position` has the link's actions already, and `first_action` is the event of the first.
+    fn for_target(
+        spec: &FigureSpec,
+        position: &FigurePosition,
+        target: Option<PlayTarget>,
+        first_action: Option<EventId>,
+    ) -> Result<Self, DocError> {
+        let has_actions = first_action.is_some();
+        match target {
+            None if !has_actions => Ok(Self::without_playback(spec, position)),
+            None | Some(PlayTarget::Conclusion) => Ok(Self::until_conclusion(spec, position)),
+            Some(PlayTarget::Time(at)) => Self::until(spec, position, at, has_actions),
+            Some(PlayTarget::Phase(kind)) => Self::of_phase(spec, position, kind, has_actions),
+            Some(PlayTarget::Call(target)) => Self::until_call(spec, position, target, first_action),
+        }
+    }
+
     /// Moves from the position for which this cue was planned to the one at which it stops, without planning again.
     pub(super) fn repeat(&self, position: &mut FigurePosition) {
         // These actions were valid when the cue was planned.
@@ -85,6 +99,10 @@ impl Cue {
     fn move_to_stop(&self, position: &mut FigurePosition) {
         position.player.go_to_moment(self.stop, self.call().map(|call| call.decision.id.get()));
         position.call = self.call();
+
+        // The collect travels with the victory, which would otherwise cover it.
+        let sends_collect = self.call().is_some_and(|call| call.sends_collect(&position.player));
+        position.phases.discussed_message = sends_collect.then_some((Kind::Collect, self.stop));
     }
 
     /// Returns the call that the link names. The link stops right after it, even if more events are due at `stop`.
@@ -110,16 +128,14 @@ impl Cue {
         Self { actions: Vec::new(), clip, start, stop, phase: None, false_claims: Vec::new() }
     }
 
-    /// Plays the link's actions to their conclusion. A link without actions plays nothing.
-    fn without_target(
-        spec: &FigureSpec,
-        FigurePosition { player, phases, .. }: &FigurePosition,
-        has_actions: bool,
-    ) -> Self {
+    fn without_playback(spec: &FigureSpec, FigurePosition { player, phases, .. }: &FigurePosition) -> Self {
+        Self::from_range(Clip::new(spec, player, phases), player.now(), player.now())
+    }
+
+    fn until_conclusion(spec: &FigureSpec, FigurePosition { player, phases, .. }: &FigurePosition) -> Self {
         let clip = Clip::new(spec, player, phases);
-        let start = player.now();
-        let stop = if has_actions { clip.end() } else { start };
-        Self::from_range(clip, start, stop)
+        let stop = clip.end();
+        Self::from_range(clip, player.now().min(stop), stop)
     }
 
     /// Plays up to `stop`, and starts over if that time has passed.
@@ -214,7 +230,7 @@ pub(super) fn find_call(
 }
 
 /// Returns the event of the first action, if there is one.
-fn apply_actions(actions: &[Action], player: &mut Player) -> Result<Option<EventId>, DocError> {
+pub(super) fn apply_actions(actions: &[Action], player: &mut Player) -> Result<Option<EventId>, DocError> {
     let mut first_event = None;
     for action in actions {
         let event = player.apply(action.clone()).map_err(|reason| attribute_error("data-do", reason))?;

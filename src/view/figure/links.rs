@@ -33,19 +33,28 @@ pub(super) enum PlayTarget {
     Phase(PhaseKind),
     Time(Time),
     Call(CallTarget),
+    /// Replaces a target that the run lacks under another value of `vary`.
+    Conclusion,
 }
 
 /// The parsed attributes of one link. They take effect in the order of the fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProseLink {
+    pub(super) sets_value: bool,
     pub(super) resets: bool,
     pub(super) actions: Vec<Action>,
     pub(super) play: Option<PlayTarget>,
+    /// Whether the link plays to the conclusion if the run lacks its target.
+    pub(super) is_target_optional: bool,
     pub(super) claims: Vec<Claim>,
-    pub monitor: Option<MonId>,
 }
 
 impl ProseLink {
+    /// Whether the link starts at the figure's opening. Without `steps`, only a new value does that.
+    pub(super) const fn starts_over(&self, has_steps: bool) -> bool {
+        self.sets_value || (self.resets && has_steps)
+    }
+
     /// Returns the function and the monitor that `data-play` names, if it does.
     pub const fn call_target(&self) -> Option<CallTarget> {
         if let Some(PlayTarget::Call(target)) = self.play { Some(target) } else { None }
@@ -55,32 +64,50 @@ impl ProseLink {
 /// The attributes of one link as written. They can be parsed only after all links have introduced their monitors.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LinkAttributes {
+    pub(super) set: Option<String>,
     reset: Option<String>,
     pub(super) actions: Option<String>,
     pub(super) play: Option<String>,
     pub(super) expect: Option<String>,
     monitor: Option<String>,
+    is_target_optional: bool,
 }
 
 impl LinkAttributes {
     pub fn read(get_attribute: &dyn Fn(&str) -> Option<String>) -> Self {
         let read = |name| get_attribute(name).map(without_secrets);
         Self {
+            set: read("data-set"),
             reset: read("data-reset"),
             actions: read("data-do"),
             play: read("data-play"),
             expect: read("data-expect"),
             monitor: read("data-mon"),
+            is_target_optional: false,
         }
+    }
+
+    /// Returns the link as it plays under a value of `vary` for which its author has not written it.
+    pub(super) fn for_other_value(&self) -> Self {
+        Self { expect: None, monitor: None, is_target_optional: true, ..self.clone() }
+    }
+
+    /// Returns whether a click on the link sets the figure in motion.
+    pub const fn plays(&self) -> bool {
+        self.actions.is_some() || self.play.is_some()
     }
 
     /// Returns whether the link controls playback, and is not just a monitor's badge.
     pub const fn is_step(&self) -> bool {
-        self.actions.is_some() || self.play.is_some() || self.reset.is_some()
+        self.plays() || self.reset.is_some() || self.set.is_some()
     }
 
-    pub fn parse(&self, scenario: &Scenario) -> Result<ProseLink, DocError> {
-        let mut link = ProseLink::default();
+    pub(super) fn parse(&self, scenario: &Scenario) -> Result<ProseLink, DocError> {
+        let mut link = ProseLink {
+            sets_value: self.set.is_some(),
+            is_target_optional: self.is_target_optional,
+            ..ProseLink::default()
+        };
         if let Some(value) = &self.reset {
             link.resets = parse_flag("data-reset", value)?;
         }
@@ -91,16 +118,23 @@ impl LinkAttributes {
             }
         }
         if let Some(value) = &self.play {
-            link.play = Some(parse_target(value.trim(), scenario)?);
+            link.play = Some(match parse_target(value.trim(), scenario) {
+                Err(_) if self.is_target_optional => PlayTarget::Conclusion,
+                target => target?,
+            });
         }
         if let Some(list) = &self.expect {
             link.claims = parse_claims(list, scenario)?;
         }
-        if let Some(name) = &self.monitor {
-            let monitor = parse_monitor(name.trim()).and_then(|monitor| monitor.find(scenario));
-            link.monitor = Some(monitor.map_err(|error| error.with_path("data-mon".into()))?);
-        }
+        self.find_monitor(scenario)?;
         Ok(link)
+    }
+
+    /// Returns the monitor in `data-mon`, if the link has one.
+    pub fn find_monitor(&self, scenario: &Scenario) -> Result<Option<MonId>, DocError> {
+        let Some(name) = &self.monitor else { return Ok(None) };
+        let monitor = parse_monitor(name.trim()).and_then(|monitor| monitor.find(scenario));
+        monitor.map(Some).map_err(|error| error.with_path("data-mon".into()))
     }
 }
 

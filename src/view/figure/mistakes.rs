@@ -18,7 +18,7 @@ use super::spec::{FigureSpec, attribute_error};
 
 /// Returns the actions of all links, buttons and clicks.
 pub(super) fn offered_actions(spec: &FigureSpec, links: &[LinkAttributes]) -> Vec<Action> {
-    let link_actions = links.iter().filter_map(|link| link.parse(&spec.scenario).ok()).flat_map(|link| link.actions);
+    let link_actions = links.iter().filter_map(|link| spec.parse_link(link).ok()).flat_map(|link| link.actions);
     spec.actions.iter().chain(spec.clicks.by_wildcard().flatten()).cloned().chain(link_actions).collect()
 }
 
@@ -33,7 +33,7 @@ pub(super) fn check_controls(spec: &FigureSpec, buttons: &str, links: &[LinkAttr
     for (index, link) in parsed.iter().enumerate() {
         // With `steps`, a link runs after exactly the links since the last reset. Otherwise, any order is possible.
         let may_follow_strategy_change = if spec.has_steps {
-            let last_reset = parsed[..=index].iter().rposition(|link| link.resets).unwrap_or(0);
+            let last_reset = parsed[..=index].iter().rposition(|link| link.starts_over(true)).unwrap_or(0);
             has_strategy_change(&parsed[last_reset..index])
         } else {
             offers_strategy

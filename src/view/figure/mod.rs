@@ -3,6 +3,7 @@
 pub mod actions;
 pub mod calls;
 pub mod check;
+mod check_links;
 pub mod clicks;
 pub mod clip;
 pub mod code;
@@ -13,7 +14,11 @@ pub mod layout;
 pub mod links;
 mod mistakes;
 pub mod planner;
+pub mod reader_actions;
+pub mod results;
+mod source;
 pub mod spec;
 pub mod subject;
 #[cfg(test)]
 mod tests;
+pub mod variants;

@@ -11,7 +11,7 @@ use super::cue::{Cue, FigurePosition, find_call, user_actions};
 use super::links::{LinkAttributes, PlayTarget, ProseLink};
 use super::spec::FigureSpec;
 
-/// The most memory for the events and keyframes of one figure's positions. The least recently used are dropped.
+/// The most memory for the events and keyframes of one planner's positions. The least recently used are dropped.
 const MAX_KEPT_BYTES: usize = 32 << 20;
 /// The start and the end of the latest link are kept whatever their size.
 const MIN_KEPT_POSITIONS: usize = 2;
@@ -25,7 +25,7 @@ pub struct Plan {
     pub end: Rc<FigurePosition>,
 }
 
-/// The links of one figure, and what they play when they are followed in order.
+/// The links of one figure under one value of `vary`, and what they play when they are followed in order.
 ///
 /// With `steps`, every link is part of that sequence. Otherwise, the sequence has only the actions of the links, and
 /// is used when a link does not suit the reader's run.
@@ -41,7 +41,7 @@ pub struct Planner {
 
 impl Planner {
     pub fn new(spec: &FigureSpec, links: &[LinkAttributes]) -> Self {
-        let links: Vec<_> = links.iter().map(|link| link.parse(&spec.scenario)).collect();
+        let links: Vec<_> = links.iter().map(|link| spec.parse_link(link)).collect();
         Self { cues: vec![None; links.len()], links, ..Self::default() }
     }
 
@@ -77,6 +77,9 @@ impl Planner {
         index: usize,
         current: &FigurePosition,
     ) -> Option<Rc<FigurePosition>> {
+        if link.sets_value {
+            return Some(self.opening(spec));
+        }
         if let Some(first_action) = link.actions.first() {
             // Start over if the action would have no effect, as on a second click.
             let is_redundant = current.player.world().is_redundant(first_action);
@@ -101,7 +104,7 @@ impl Planner {
 
     /// Returns the position that the links before `index` lead to. It replays only those after the latest kept end.
     fn start_in_sequence(&mut self, spec: &FigureSpec, index: usize) -> Rc<FigurePosition> {
-        let resets = |index: &usize| spec.has_steps && self.link(*index).is_some_and(|link| link.resets);
+        let resets = |index: &usize| self.link(*index).is_some_and(|link| link.starts_over(spec.has_steps));
         let first_index = (0..=index).rfind(resets).unwrap_or(0);
 
         let kept_indices = self.ends.iter().map(|(kept_index, _)| *kept_index);
@@ -186,6 +189,6 @@ fn has_target(spec: &FigureSpec, position: &FigurePosition, target: PlayTarget) 
             Clip::with_phase(spec, player, phases, PhaseChoice::First(kind), Time::ZERO).is_some()
         }
         PlayTarget::Call(target) => find_call(spec, position, target, None).is_ok(),
-        PlayTarget::Time(_) => true,
+        PlayTarget::Time(_) | PlayTarget::Conclusion => true,
     }
 }

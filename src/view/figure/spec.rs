@@ -1,19 +1,15 @@
-//! Reads and validates the scenario and the attributes of a figure.
+//! Reads and validates the attributes of a figure.
 
-use monscope_core::input::{mask_secret_keys, parse_scenario_only};
+use monscope_core::input::mask_secret_keys;
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
 use monscope_core::player::episodes::Episodes;
 use monscope_core::player::lead_in::LeadIn;
 use monscope_core::player::phases::{PhaseKind, Phases};
-use monscope_core::scenario::format::read::read_single_run;
-use monscope_core::scenario::format::text::statement_keyword;
 use monscope_core::scenario::gallery::Entry;
-use monscope_core::scenario::links::page_options::{
-    find_built_in_slug, parse_choice, parse_flag, parse_seed, parse_theme,
-};
-use monscope_core::scenario::syntax::{DocError, Node, Position, Value, quoted};
-use monscope_core::scenario::{By, Scenario, gallery, limits, parse_with, syntax};
+use monscope_core::scenario::links::page_options::{parse_choice, parse_flag};
+use monscope_core::scenario::syntax::{DocError, Position, quoted};
+use monscope_core::scenario::{Overlay, Scenario, gallery, limits, parse_with, syntax};
 use monscope_core::sim::Action;
 use monscope_core::text::LocalizedText;
 
@@ -21,7 +17,8 @@ use super::actions::{introduce_monitors, parse_actions};
 use super::clicks::{ClickActions, without_wildcards};
 use super::code::CodeSpec;
 use super::ending::Ending;
-use super::links::LinkAttributes;
+use super::links::{LinkAttributes, ProseLink};
+use super::source::{FigureSource, read_figure_scenario};
 use crate::phrase;
 
 /// Maximum simulation steps in one seek. The limit is needed because seeking blocks the web page that embeds the
@@ -62,56 +59,79 @@ pub struct FigureSpec {
     pub(super) offers_commands: bool,
     /// The latest time that a link plays to, which may be after `to`.
     pub(super) last_link_time: Option<Time>,
+    /// Whether `vary` has changed the scenario.
+    pub(super) is_variant: bool,
+    /// How many members the monmap has under every value of `vary`. Links and buttons are written for these.
+    pub(super) common_size: usize,
 }
 
 impl FigureSpec {
-    /// Parses a figure. `text` is the element's content or the file at its `src`, and `get_attribute` looks up an
-    /// attribute by name. `links` are in document order; they can add monitors and affect the default start.
+    /// Parses a figure, except for `vary`. `text` is the element's content or the file at its `src`, and
+    /// `get_attribute` looks up an attribute by name. `links` are in document order; they can add monitors and affect
+    /// the default start.
     pub fn parse(
         text: &str,
         get_attribute: &dyn Fn(&str) -> Option<String>,
         links: &[LinkAttributes],
     ) -> Result<Self, DocError> {
         let get_attribute = |name: &str| get_attribute(name).map(without_secrets);
-        let options = parse_page_options(&get_attribute)?;
-        let built_in = if text.trim().is_empty() { options.scenario } else { None };
-        let mut scenario = load_scenario(text, built_in.and_then(gallery::find), &options)?;
+        let source = FigureSource::parse(text, &get_attribute)?;
+        let common_size = source.scenario.monmap_size();
+        Self::new(source, common_size, &get_attribute, links)
+    }
 
+    pub(super) fn new(
+        FigureSource { mut scenario, built_in, autoplay }: FigureSource,
+        common_size: usize,
+        get_attribute: &dyn Fn(&str) -> Option<String>,
+        links: &[LinkAttributes],
+    ) -> Result<Self, DocError> {
         let action_list = get_attribute("actions").unwrap_or_default();
         let buttons = without_wildcards(&action_list);
-        let mut offers_commands = false;
+        let mut offered_actions = Vec::new();
         for actions in links.iter().filter_map(|link| link.actions.as_ref()).chain([&buttons]) {
             introduce_monitors(actions, &mut scenario);
-            offers_commands |= requests_monmap_change(actions, &scenario);
+            // An invalid list is reported later.
+            offered_actions.extend(parse_actions("", actions, &scenario).unwrap_or_default());
         }
 
-        let has_steps = parse_flag_attribute("steps", &get_attribute)?.unwrap_or(false);
+        let has_steps = parse_flag_attribute("steps", get_attribute)?.unwrap_or(false);
         let starts_with_action = has_steps && first_step_has_actions(links);
-        let TimeRange { from, to, is_scenario_loop } = TimeRange::parse(&get_attribute, &scenario, starts_with_action)?;
+        let TimeRange { from, to, is_scenario_loop } = TimeRange::parse(get_attribute, &scenario, starts_with_action)?;
 
         let mut player = Player::new(scenario.clone());
         check_reachable("from", from, &mut player)?;
         let end = to.unwrap_or(last_scripted_time(&player));
         check_reachable("to", end, &mut player)?;
 
-        let should_loop = parse_flag_attribute("loop", &get_attribute)?.unwrap_or(is_scenario_loop);
-        let view = parse_view(&get_attribute, links, &player)?;
-        let actions = parse_actions("actions", &buttons, &scenario)?;
+        let should_loop = parse_flag_attribute("loop", get_attribute)?.unwrap_or(is_scenario_loop);
+        let view = parse_view(get_attribute, links, &player)?;
+        let mut actions = parse_actions("actions", &buttons, &scenario)?;
         let clicks = ClickActions::parse(&action_list, &scenario)?;
         if view == FigureView::Sequence && !clicks.is_empty() {
             return Err(attribute_error("actions", phrase::ClickInSequence));
         }
-        offers_commands |= clicks.examples().any(Action::requests_monmap_change);
+
+        offered_actions.extend(clicks.examples().cloned());
+        let offers_commands = offered_actions.iter().any(Action::requests_monmap_change);
+        // A built-in scenario has the overlays that its own script needs.
+        let own_script = if built_in.is_some() { &[] } else { &scenario.script[..] };
+        if own_script.iter().map(|entry| &entry.action).chain(&offered_actions).any(is_update) {
+            show_versions(&mut scenario);
+        }
 
         // The notes of a built-in scenario were not written for these steps.
         let has_own_notes = built_in.is_none() && !scenario.notes.is_empty();
-        let narrated_actions = if has_steps && has_own_notes { main_actions(links, &scenario) } else { Vec::new() };
+        let mut narrated_actions = if has_steps && has_own_notes { main_actions(links, &scenario) } else { Vec::new() };
+        for action in actions.iter_mut().chain(&mut narrated_actions) {
+            scenario.extend_action(action, common_size);
+        }
 
         Ok(Self {
             from,
             to,
             should_loop,
-            autoplay: options.autoplay == Some(true),
+            autoplay,
             view,
             actions,
             clicks,
@@ -120,16 +140,31 @@ impl FigureSpec {
             narrated_actions,
             offers_commands,
             last_link_time: last_link_time(links),
+            is_variant: false,
+            common_size,
             scenario,
         })
+    }
+
+    /// Parses a link, and adapts its actions to the size of this cluster.
+    pub fn parse_link(&self, attributes: &LinkAttributes) -> Result<ProseLink, DocError> {
+        let mut link = attributes.parse(&self.scenario)?;
+        for action in &mut link.actions {
+            self.scenario.extend_action(action, self.common_size);
+        }
+        Ok(link)
     }
 
     pub(crate) const fn is_built_in(&self) -> bool {
         self.built_in.is_some()
     }
 
-    /// Returns the built-in scenario, unless a link or button has added a monitor to it.
+    /// Returns the built-in scenario, unless `vary` has changed it, or a link or button has added a monitor.
     pub(crate) fn unchanged_built_in(&self) -> Option<&'static Entry> {
+        if self.is_variant {
+            return None;
+        }
+
         let entry = gallery::find(self.built_in?)?;
         let original = parse_with(entry.text, read_figure_scenario).ok()?;
         (original.monitors == self.scenario.monitors).then_some(entry)
@@ -183,31 +218,10 @@ impl TimeRange {
     }
 }
 
-/// The page's options that also apply to the run of a figure.
-struct RunOptions {
-    scenario: Option<&'static str>,
-    seed: Option<u64>,
-    autoplay: Option<bool>,
-}
-
-/// Reads the page's options that a figure supports, and rejects those that it does not.
-fn parse_page_options(get_attribute: &dyn Fn(&str) -> Option<String>) -> Result<RunOptions, DocError> {
-    let options = RunOptions {
-        scenario: get_attribute("scenario").map(|slug| find_built_in_slug(&slug)).transpose()?,
-        seed: get_attribute("seed").map(|seed| parse_seed(&seed)).transpose()?,
-        autoplay: parse_flag_attribute("autoplay", get_attribute)?,
-    };
-    if let Some(theme) = get_attribute("theme") {
-        parse_theme(&theme)?;
-    }
-
-    if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| get_attribute(name).is_some()) {
-        return Err(attribute_error(name, phrase::FigureForeignAttribute));
-    }
-    Ok(options)
-}
-
-fn parse_flag_attribute(name: &str, get_attribute: &dyn Fn(&str) -> Option<String>) -> Result<Option<bool>, DocError> {
+pub(super) fn parse_flag_attribute(
+    name: &str,
+    get_attribute: &dyn Fn(&str) -> Option<String>,
+) -> Result<Option<bool>, DocError> {
     get_attribute(name).map(|value| parse_flag(name, &value)).transpose()
 }
 
@@ -229,13 +243,19 @@ fn parse_view(
     }
 }
 
-/// Whether a list of actions is valid, and one of them requests a monmap change.
-fn requests_monmap_change(actions_text: &str, scenario: &Scenario) -> bool {
-    parse_actions("", actions_text, scenario).is_ok_and(|actions| actions.iter().any(Action::requests_monmap_change))
+const fn is_update(action: &Action) -> bool {
+    matches!(action, Action::Commit { .. })
+}
+
+/// Turns on the Paxos overlay, because a commit changes nothing else that is drawn.
+fn show_versions(scenario: &mut Scenario) {
+    if !scenario.overlays.contains(Overlay::Paxos) {
+        scenario.overlays = scenario.overlays.toggled(Overlay::Paxos);
+    }
 }
 
 fn first_step_has_actions(links: &[LinkAttributes]) -> bool {
-    let first_step = links.iter().find(|link| link.actions.is_some() || link.play.is_some());
+    let first_step = links.iter().find(|link| link.plays());
     first_step.is_some_and(|step| step.actions.is_some())
 }
 
@@ -244,63 +264,16 @@ fn last_link_time(links: &[LinkAttributes]) -> Option<Time> {
     targets.filter_map(|target| parse_time("", target.trim()).ok()).max()
 }
 
-/// Returns the actions of the steps before the first alternative, which is a `data-reset` link that follows an action.
+/// Returns the actions of the steps before the first alternative, which is a link that starts over after an action.
 fn main_actions(links: &[LinkAttributes], scenario: &Scenario) -> Vec<Action> {
     let mut actions = Vec::new();
     for link in links.iter().filter_map(|link| link.parse(scenario).ok()) {
-        if link.resets && !actions.is_empty() {
+        if (link.resets || link.sets_value) && !actions.is_empty() {
             break;
         }
         actions.extend(link.actions);
     }
     actions
-}
-
-/// Reads a scenario, and refuses the parts that only `<mon-scope>` can show.
-fn read_figure_scenario(value: &Value) -> Result<Scenario, DocError> {
-    let scenario = read_single_run(value)?;
-    for (field, message) in [("ask", phrase::FigureQuestions), ("compare", phrase::FigureComparison)] {
-        if let Some(list) = Node::root(value).get(field)
-            && let Some(first_item) = list.items_or_self().next()
-        {
-            return Err(DocError::new(first_item.value.at, message));
-        }
-    }
-    Ok(scenario)
-}
-
-fn load_scenario(text: &str, built_in: Option<&Entry>, options: &RunOptions) -> Result<Scenario, DocError> {
-    let mut scenario = match built_in {
-        Some(entry) => parse_with(entry.text, read_figure_scenario).map_err(|error| error.at(Position::NOWHERE))?,
-        None if text.trim().is_empty() => return Err(attribute_error("", phrase::FigureNoScenario)),
-        None => parse_scenario_only(text, read_figure_scenario).map_err(|error| {
-            if is_ceph_output(text) { attribute_error("", phrase::FigureCephOutput) } else { error }
-        })?,
-    };
-    if let Some(seed) = options.seed {
-        scenario.seed = seed;
-    }
-
-    // A shared scenario may include actions that a user applied during playback. Treat them as scripted, and drop the
-    // notes and expectations from that point on, which may no longer be true.
-    if let Some(at) = scenario.script.iter().find(|entry| entry.by == By::User).map(|entry| entry.at) {
-        scenario.notes.retain(|note| note.at < at);
-        scenario.expects.retain(|expect| expect.when.time() < at);
-        for entry in &mut scenario.script {
-            entry.by = By::Author;
-        }
-    }
-    Ok(scenario)
-}
-
-/// Guesses whether the text is Ceph output, to choose an error message. The full parsers would make the figure's wasm
-/// too large.
-fn is_ceph_output(text: &str) -> bool {
-    const MARKERS: [&str; 9] =
-        ["\"mons\"", "\"quorum", "HEALTH_", " mons at ", "daemons, quorum", ":6789", ":3300", "log_channel", "[INF]"];
-    let is_scenario =
-        text.contains("\"monscope\"") || text.lines().any(|line| statement_keyword(line) == Some("monitors"));
-    !is_scenario && MARKERS.iter().any(|marker| text.contains(marker))
 }
 
 /// The time of the last action or note.

@@ -128,8 +128,8 @@ impl Subject {
 pub(super) fn link_ends(spec: &FigureSpec, links: &[LinkAttributes]) -> impl Iterator<Item = (Time, Subject)> {
     let mut position = FigurePosition::opening(spec);
     links.iter().filter(|link| link.is_step()).filter_map(move |link| {
-        let link = link.parse(&spec.scenario).ok()?;
-        if spec.has_steps && link.resets {
+        let link = spec.parse_link(link).ok()?;
+        if link.starts_over(spec.has_steps) {
             position = FigurePosition::opening(spec);
         }
 

@@ -4,6 +4,8 @@ mod calls;
 mod clicks;
 mod planning;
 mod playback;
+mod results;
+mod variants;
 
 use std::rc::Rc;
 
@@ -219,12 +221,12 @@ fn a_step_starts_where_the_previous_one_stopped_whatever_came_before() -> Result
 fn a_figure_and_an_action_end_on_the_conclusion() -> Result<(), DocError> {
     let netsplit = "cut a - c; cut a - d; cut b - c; cut b - d";
     let cases = [
-        (STRETCH, netsplit, "is leading a quorum of 3"),
-        ("monitors 3\nedition modern\nat 15s cut a - b", "set_strategy connectivity", "mon.c is leading"),
+        (STRETCH, netsplit, "mon.a leads. Map updates were blocked"),
+        ("monitors 3\nedition modern\nat 15s cut a - b", "set_strategy connectivity", "mon.c leads."),
         ("monitors 3", "cut a - b", "mon.a and mon.b"),
         ("monitors 3", "kill b c", "A quorum needs 2 of 3"),
         ("monitors 3", "kill b c; commit 1", "has not been committed"),
-        ("monitors 5\nat 41s kill b", "kill a", "mon.c is leading"),
+        ("monitors 5\nat 41s kill b", "kill a", "mon.c leads."),
         ("monitors 3\nevery 1s from 1s to 200s commit 1", "kill a", "mon.b is leading"),
     ];
     for (text, actions, expected) in cases {
@@ -235,7 +237,9 @@ fn a_figure_and_an_action_end_on_the_conclusion() -> Result<(), DocError> {
         let scripted = clip_of(&spec, &player).caption(&player, &Phases::analyzed(&player), Lang::En).text();
         let linked = check(text, &[("from", "30s")], &[&[("data-do", actions)]]).captions.remove(0);
         for caption in [scripted, linked.expect("a caption")] {
-            assert!(caption.contains(expected), "{actions}: {caption}");
+            // The link stops on one of the periodic updates, which has its own result.
+            let is_update = text.contains("every") && caption.starts_with("mon.b still leads. The map is now");
+            assert!(caption.contains(expected) || is_update, "{actions}: {caption}");
         }
     }
     Ok(())
@@ -260,7 +264,7 @@ fn a_command_after_repeated_elections_reaches_a_working_quorum() {
             let report = check("monitors 3\nedition modern", &[("from", from), ("seed", seed)], &links);
             let captions: Vec<_> = report.captions.into_iter().flatten().collect();
             assert!(
-                captions[0].contains("elections") && captions[1].starts_with("mon.c is leading"),
+                captions[0].contains("elections") && captions[1].starts_with("mon.c leads."),
                 "{seed} {from}: {captions:?}"
             );
         }
@@ -387,7 +391,11 @@ fn errors_name_their_cause() -> Result<(), DocError> {
         ("monitors 3", &[("actions", "AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==")], "actions: `KEY_REDACTED`"),
         ("monitors 3\nat 5s kil a", &[], "line 2, column 7: `kil` is not an action"),
         ("monitors 3\n ask 5s \"Who?\" a* b", &[], "line 2, column 2: a figure cannot ask questions; use <mon-scope>"),
-        ("", &[("scenario", "three-vs-four")], "a figure cannot compare two runs; use <mon-scope>"),
+        (
+            "",
+            &[("scenario", "three-vs-four")],
+            "a figure cannot compare two runs side by side; use <mon-scope>, or set `vary`",
+        ),
         ("e1: 1 mons at {a=10.0.0.1:6789/0}", &[], "this looks like Ceph output"),
         (" \n", &[], "the figure has no scenario"),
         ("AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==", &[], "line 1, column 1: `KEY_REDACTED`"),

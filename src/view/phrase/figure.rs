@@ -1,4 +1,4 @@
-//! Error messages for `<mon-figure>` and its links.
+//! The error messages, hints and results of `<mon-figure>` and its links.
 
 monscope_core::phrases! {
     FigureView = "a view",
@@ -22,7 +22,7 @@ monscope_core::phrases! {
     FigureNoScenario = "the figure has no scenario; set `scenario` or `src`, or write one inside the element",
     FigureCephOutput = "this looks like Ceph output, which a figure cannot read; use <mon-scope>",
     FigureQuestions = "a figure cannot ask questions; use <mon-scope>",
-    FigureComparison = "a figure cannot compare two runs; use <mon-scope>",
+    FigureComparison = "a figure cannot compare two runs side by side; use <mon-scope>, or set `vary`",
     FigureForeignAttribute = "only <mon-scope> has this attribute; a figure has `from`, `to` and `view`",
     FigureEmptyRange = "must be later than `from`",
     FigureTooLate = "the run is too long for a figure; set an earlier time, or use <mon-scope>",
@@ -31,11 +31,26 @@ monscope_core::phrases! {
     FigureNoSeparator = "separate actions with `;`, as in `kill a; restart b`",
     FigureStopBeforeAction = "this step starts at {time}; set a later time, or a phase",
     FigureNoClaim = "expected a condition, such as `leader b`",
-    FigureClaimWithoutStep = "not checked, because the link has no `data-do`, `data-play` or `data-reset`",
+    FigureClaimWithoutStep = "not checked, because the link has no `data-do`, `data-play`, `data-set` or `data-reset`",
     FigureNeedsSteps = "the browser ignores this attribute; add `steps` to the figure",
     FigureRedundantAction = "the first action has no effect at this point; correct it or, in a figure with `steps`, \
         start over with `data-reset`",
     FigureJoinedLines = "a line seems to have several statements; wrap the scenario in <pre> to keep its line breaks",
+    VaryValueCount = "expected two to six values, found {count}",
+    VaryUnderValue = "with `{setting}`: {error}",
+    VaryMissing = "the figure has no `vary`; list the setting's values there, as in `monitors=3,5`",
+    VaryUnknownValue = "`{text}` is not in the figure's `vary`; expected one of: {known}",
+    VaryAlreadyMember = "mon.{mon} is already in the monmap; add a monitor with another name",
+    VaryReady = "ready in {span}",
+    VaryRecovered = "recovered in {span}",
+    VaryNotCommitted = "not committed",
+    VaryJoined = "joined in {span}",
+    VaryBlocked = "blocked {span}",
+    VaryNotBlocked = "not blocked",
+    VaryStaysBlocked = "stays blocked",
+    VaryLeaders = "{count} leaders",
+    VaryConflict = "conflicting maps",
+    VaryUndecided = "no outcome",
     ClickHint = "Click a monitor to {effects}",
     ClickOr = " or ",
     ClickObject = " it",

@@ -25,6 +25,9 @@ impl Emphasis {
         if is_held {
             return Self::Normal;
         }
+        if let Some(kind) = focus.message {
+            return if flight.kind == kind { Self::Strong } else { Self::Dimmed };
+        }
 
         let is_leading_candidate = |mon| focus.candidate == Some(mon) && flight.epoch == Some(focus.epoch);
         match flight.kind {

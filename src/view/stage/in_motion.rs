@@ -227,8 +227,9 @@ impl MovingParts {
     fn omit_overlapping_labels(&mut self, layout: &Layout, vote_card_area: Option<Rect>) {
         let mut emphasized_indices: Vec<_> =
             (0..self.marks.len()).filter(|index| self.marks[*index].emphasis == Emphasis::Strong).collect();
-        // Acks are rarer than proposals, so their labels take precedence.
-        emphasized_indices.sort_by_cached_key(|index| u64::from(self.marks[*index].kind == Kind::Propose));
+        // Proposals and commits go to every monitor, so the labels of the rarer messages take precedence.
+        emphasized_indices
+            .sort_by_cached_key(|index| u64::from(matches!(self.marks[*index].kind, Kind::Propose | Kind::Commit)));
 
         let is_crowded = layout.spots.len() > MAX_MONITORS_WITH_ALL_LABELS;
         let mut kept_labels: Vec<(Kind, Rect)> = Vec::new();

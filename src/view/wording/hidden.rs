@@ -8,9 +8,8 @@ use crate::phrase;
 /// Replaces a phrase that says nothing without the concept.
 const NOTHING: Phrase = Phrase::verbatim("");
 
-/// The concepts that have a technical term. Every language writes these in English.
-const TERMS: [(Concept, &str); 4] =
-    [(Concept::Epochs, "epoch"), (Concept::Quorum, "quorum"), (Concept::Votes, "ack"), (Concept::Leases, "lease")];
+/// The terms that no caption uses while their concept is hidden. Every language writes them in English.
+const TERMS: [(Concept, &str); 3] = [(Concept::Epochs, "epoch"), (Concept::Quorum, "quorum"), (Concept::Votes, "ack")];
 
 /// Returns each phrase that shows `concept`, with its replacement. A replacement can show another concept.
 const fn replacements(concept: Concept) -> &'static [(Phrase, Phrase)] {
@@ -164,7 +163,7 @@ mod tests {
         let captions: Vec<Phrase> = phrases.filter(|phrase| can_be_caption(*phrase)).collect();
         assert!([phrase::ReactionAckBlocked, phrase::ReactionMarkSiteDown].iter().all(|it| captions.contains(it)));
 
-        for (concept, term) in [(Concept::Epochs, "epoch"), (Concept::Quorum, "quorum"), (Concept::Votes, "ack")] {
+        for (concept, term) in TERMS {
             let alone: ConceptSet = [concept].into_iter().collect();
             for hidden in [alone, Concept::ALL.into_iter().collect()] {
                 for (caption, lang) in captions.iter().flat_map(|it| Lang::ALL.iter().map(|lang| (*it, *lang))) {

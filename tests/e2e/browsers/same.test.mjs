@@ -149,8 +149,8 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
     test("the stretch cluster and the replacement of a monitor play to their outcomes", async () => {
       await page.open(`${server.origin}/examples/operations.html`);
       for (const [action, expected] of [
-        ["cut a", "mon.a is leading a quorum of 3 of the 5 monitors."],
-        ["remove b", "mon.a is leading a quorum of 3 of the 3 monitors."],
+        ["cut a", "mon.a leads. Map updates were blocked for 28.1 s."],
+        ["remove b", "mon.a leads. Map updates were blocked for 2.0 s."],
       ]) {
         const selector = `a[data-do^="${action}"]`;
         await page.ask((link) => document.querySelector(link).click(), selector);

@@ -212,8 +212,8 @@ class LinkRole(ReferenceRole):
         except ValueError as error:
             warn(self.env, "link", error, self.get_location())
             return [nodes.Text(title)], []
-        if len(attributes) > 1 and not self.has_explicit_title:
-            title = attributes.get(self.attribute, "reset")
+        if attributes.keys() != {self.attribute} and not self.has_explicit_title:
+            title = attributes.get(self.attribute) or attributes.get("data-set", "reset")
         link = mon_link(self.rawtext, title, figure=nodes.fully_normalize_name(figure), attributes=attributes)
         self.set_source_info(link)
         return [link], []

@@ -103,6 +103,13 @@ def _actions(value: str) -> str:
     return "; ".join(actions)
 
 
+def _setting(value: str) -> str:
+    # Only `monscope check` knows the settings and their values.
+    if not re.fullmatch(r"\s*\w+\s*=.+", value, re.DOTALL):
+        raise ValueError(f"expected a setting, `=` and its value, such as `monitors=5`, found `{value}`")
+    return " ".join(value.split())
+
+
 def _monitor(value: str) -> str:
     if len(value.split()) != 1:
         raise ValueError(f"expected the name of one monitor, found `{value}`")
@@ -141,6 +148,7 @@ FIGURE_ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "mon": _monitor,
     "function": str,
     "actions": _actions,
+    "vary": _setting,
     "page": str,
 }
 
@@ -152,7 +160,7 @@ LINK_ATTRIBUTES: dict[str, Callable[[str], str]] = {
 
 
 def link_attributes(attribute: str, value: str) -> dict[str, str]:
-    """Reads a role's value. That of a step can have the clauses ``reset``, ``play …`` and ``expect …``."""
+    """Reads a role's value. That of a step can have the clauses ``reset``, ``set``, ``play`` and ``expect``."""
     if attribute == "data-mon":
         return {attribute: LINK_ATTRIBUTES[attribute](value)}
     attributes: dict[str, str] = {}
@@ -160,19 +168,22 @@ def link_attributes(attribute: str, value: str) -> dict[str, str]:
     for index, clause in enumerate(_clauses(value)):
         keyword, _, argument = clause.partition(" ")
         is_reset = clause.lower() == "reset"
+        is_set = keyword.lower() == "set"
         if keyword.lower() == "expect":
             attributes["data-expect"] = f"{attributes.get('data-expect', '')}; {argument}".strip("; ")
-        elif "data-expect" in attributes or (is_reset and index > 0):
-            raise ValueError("put `reset` first and `expect` last, as in `reset; kill a; expect leader b`")
+        elif "data-expect" in attributes or ((is_reset or is_set) and index > 0):
+            raise ValueError("put `reset` first (or `set`) and `expect` last, as in `reset; kill a; expect leader b`")
         elif is_reset:
             attributes["data-reset"] = ""
+        elif is_set:
+            attributes["data-set"] = _setting(argument)
         elif keyword.lower() == "play" and attribute == "data-do":
             if "data-play" in attributes:
                 raise ValueError("a link can have only one `play` clause")
             attributes["data-play"] = _play_target(argument)
         else:
             actions.append(clause)
-    if actions or "data-reset" not in attributes:
+    if actions or not {"data-reset", "data-set"} & attributes.keys():
         attributes[attribute] = LINK_ATTRIBUTES[attribute]("; ".join(actions))
     return attributes
 

@@ -18,7 +18,7 @@ use super::Player;
 use super::episodes::Episodes;
 use super::episodes::conclusion::Outcome;
 use super::episodes::fault::Fault;
-use crate::mon::{MonId, Span, Time, Timer};
+use crate::mon::{Kind, MonId, Span, Time, Timer};
 use crate::player::episodes::fault::faults_in_force;
 use crate::sim::{Trace, World};
 use crate::text::{Phrase, phrase};
@@ -113,6 +113,8 @@ pub struct Focus {
     pub faults: Vec<Fault>,
     /// Whether periodic actions keep causing other faults than `faults`.
     pub has_recurring_faults: bool,
+    /// The only kind of message that stands out, whatever the phase.
+    pub message: Option<Kind>,
 }
 
 /// The phases of a run around the player's position, including those that are still to come.
@@ -130,6 +132,8 @@ pub struct Phases {
     first_valid_event: u32,
     /// The monitor whose side of a partition the phases describe, or `None` for the largest side.
     followed_mon: Option<MonId>,
+    /// The kind of message that a figure's text is about, and the instant at which it is.
+    pub discussed_message: Option<(Kind, Time)>,
 }
 
 impl Phases {
@@ -185,6 +189,7 @@ impl Phases {
             phases: Vec::new(),
             first_valid_event,
             followed_mon,
+            discussed_message: None,
         };
         phases.advance_lookahead(player);
         phases.phases = phases.classifier.phases();
@@ -357,6 +362,11 @@ impl Phases {
         let Phase { kind, candidate, epoch, first_event, .. } = self.current_phase(player);
         let side = self.followed_side(&player.world).to_vec();
         let mut focus = Focus { phase: Some(kind), candidate, epoch, side, ..Focus::default() };
+        if let Some((message, at)) = self.discussed_message
+            && at == player.now()
+        {
+            focus.message = Some(message);
+        }
 
         // Show no faults before the first episode, because monitors that have yet to start are not faulty.
         let Some(episode) = self.episodes.current(player) else { return focus };

@@ -1,5 +1,7 @@
 //! Controls a figure's playback in response to its buttons and to links in the host page.
 
+mod values;
+
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 
@@ -18,11 +20,13 @@ use monscope_view::figure::links::LinkAttributes;
 use monscope_view::figure::planner::{Plan, Planner};
 use monscope_view::figure::spec::FigureSpec;
 use monscope_view::figure::subject::Subject;
+use monscope_view::figure::variants::Variants;
 use monscope_view::playback::PlaybackCommand;
 use yew::Callback;
 
 use crate::browser::prefers_reduced_motion;
 use crate::state::{Followed, RunHandle, Subscription, UpdateRate};
+use values::ValueState;
 
 /// How long a looping figure shows its last frame.
 const LOOP_PAUSE_MS: u32 = 2_000;
@@ -50,7 +54,7 @@ struct CachedClip {
 /// Plays, pauses and seeks the run that a figure shows.
 pub(crate) struct Controller {
     pub run: RunHandle,
-    pub spec: FigureSpec,
+    pub variants: Variants,
     pub lang: Lang,
     /// The decision that the reader has stepped to in a code figure.
     selection: Cell<Option<Followed>>,
@@ -63,7 +67,9 @@ pub(crate) struct Controller {
     awaits_autoplay: Cell<bool>,
     /// The links that control playback, in document order.
     links: RefCell<Vec<LinkAttributes>>,
-    planner: RefCell<Planner>,
+    /// The planner of each value.
+    planners: RefCell<Vec<Planner>>,
+    values: ValueState,
     /// The moment to print. It is found on first use, and again after the links have changed.
     subject: RefCell<OnceCell<Option<Rc<Subject>>>>,
     /// The index of the link that was followed last.
@@ -100,18 +106,22 @@ fn weak_callback(controller: &Weak<Controller>, handler: fn(&Controller)) -> imp
 }
 
 impl Controller {
-    pub(crate) fn new(run: RunHandle, spec: FigureSpec, lang: Lang, on_error: Callback<DocError>) -> Rc<Self> {
+    pub(crate) fn new(run: RunHandle, variants: Variants, lang: Lang, on_error: Callback<DocError>) -> Rc<Self> {
+        let spec = &variants.specs()[variants.starting_value()];
         let cached_clip = CachedClip {
             version: Some(script_version(&run)),
-            clip: Rc::new(run.phases(|phases, player| Clip::new(&spec, player, phases))),
+            clip: Rc::new(run.phases(|phases, player| Clip::new(spec, player, phases))),
         };
+        let awaits_autoplay = spec.autoplay && !prefers_reduced_motion();
+
         Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
             weak_self: weak_self.clone(),
             cached_clip: RefCell::new(cached_clip),
             playback: Cell::new(None),
-            awaits_autoplay: Cell::new(spec.autoplay && !prefers_reduced_motion()),
+            awaits_autoplay: Cell::new(awaits_autoplay),
             links: RefCell::default(),
-            planner: RefCell::default(),
+            planners: RefCell::new(variants.specs().iter().map(|_| Planner::default()).collect()),
+            values: ValueState::new(variants.starting_value(), script_version(&run)),
             subject: RefCell::default(),
             link_index: Cell::new(None),
             cue: RefCell::new(None),
@@ -121,11 +131,16 @@ impl Controller {
             error: RefCell::new(None),
             _subscription: run.subscribe(UpdateRate::ClusterRedraw, weak_callback(weak_self, Self::on_run_change)),
             run,
-            spec,
+            variants,
             selection: Cell::new(None),
             mentioned_mon: Cell::new(None),
             lang,
         })
+    }
+
+    /// Returns the figure under its current value.
+    pub(crate) fn spec(&self) -> &FigureSpec {
+        &self.variants.specs()[self.value()]
     }
 
     /// Returns the range that the figure plays. It is rebuilt after every action.
@@ -133,7 +148,7 @@ impl Controller {
         let mut cache = self.cached_clip.borrow_mut();
         let version = script_version(&self.run);
         if cache.version.is_some_and(|cached_version| cached_version != version) {
-            cache.clip = Rc::new(self.run.phases(|phases, player| Clip::new(&self.spec, player, phases)));
+            cache.clip = Rc::new(self.run.phases(|phases, player| Clip::new(self.spec(), player, phases)));
             cache.version = Some(version);
         }
         cache.clip.clone()
@@ -164,7 +179,7 @@ impl Controller {
 
     /// Whether the figure shows its original scenario at `from`.
     pub(crate) fn is_at_opening(&self) -> bool {
-        self.is_unmodified() && self.run.now() == self.spec.from
+        self.is_unmodified() && self.run.now() == self.spec().from
     }
 
     pub(crate) fn mentioned_mon(&self) -> Option<MonId> {
@@ -196,7 +211,8 @@ impl Controller {
 
         let has_changed = previous_links != links;
         if has_changed {
-            self.planner.replace(Planner::new(&self.spec, links));
+            let new_planner = |(value, spec)| Planner::new(spec, &self.variants.links_under(value, links));
+            self.planners.replace(self.variants.specs().iter().enumerate().map(new_planner).collect());
             self.subject.take();
             self.run.refresh();
         }
@@ -205,17 +221,20 @@ impl Controller {
 
     /// Returns the moment to print instead of the current one, unless the reader or a script has chosen that.
     pub(crate) fn printed_subject(&self) -> Option<Rc<Subject>> {
-        let is_untouched = if self.spec.autoplay {
+        let is_untouched = if self.spec().autoplay {
             // Autoplay itself moves the clock and follows links.
             self.is_unmodified() || self.cue().is_some()
         } else {
             self.is_at_opening()
         };
-        if self.has_reader_acted() || !is_untouched {
+        if self.has_reader_acted() || !is_untouched || self.value() != self.variants.starting_value() {
             return None;
         }
 
-        let find = || Subject::find(&self.spec, &self.links.borrow()).map(Rc::new);
+        let find = || {
+            let links = self.variants.links_under(self.value(), &self.links.borrow());
+            Subject::find(self.spec(), &links).map(Rc::new)
+        };
         self.subject.borrow().get_or_init(find).clone()
     }
 
@@ -302,8 +321,7 @@ impl Controller {
     pub(crate) fn replay(&self) {
         self.pause();
         self.link_index.set(None);
-        let opening = self.planner.borrow_mut().opening(&self.spec);
-        self.restore(&opening);
+        self.reopen(self.chosen_value().unwrap_or(self.variants.starting_value()));
         self.play_next();
     }
 
@@ -323,7 +341,7 @@ impl Controller {
 
     /// Finishes the current step or the reader's action, or else plays the next step. Without steps, plays the clip.
     fn play_next(&self) {
-        let step_count = if self.spec.has_steps { self.links.borrow().len() } else { 0 };
+        let step_count = if self.spec().has_steps { self.links.borrow().len() } else { 0 };
         let now = self.run.now();
         let clip = self.clip();
         if step_count == 0 {
@@ -361,17 +379,35 @@ impl Controller {
     }
 
     fn play_link(&self, index: usize, playback: Playback) {
+        match self.adopt_value_of_link(index) {
+            Ok(value) => self.play_link_under(value, index, playback),
+            Err(error) => self.fail_link(index, error),
+        }
+    }
+
+    fn play_link_under(&self, value: usize, index: usize, playback: Playback) {
         self.stop();
-        let plan = self.planner.borrow_mut().plan(&self.spec, index, &|| Rc::new(self.position()));
-        self.cue.take();
-        self.link_index.set(Some(index));
-        match plan {
+        match self.plan_link(value, index) {
             Ok(plan) => {
-                self.prepare_link(plan);
+                self.cue.take();
+                self.link_index.set(Some(index));
+                self.prepare_link(value, index, &plan);
+                self.cue.replace(Some((script_version(&self.run), plan.cue)));
                 self.start(playback);
             }
-            Err(error) => self.show_errors(vec![error]),
+            Err(error) => self.fail_link(index, self.variants.under_value(value, error)),
         }
+    }
+
+    fn plan_link(&self, value: usize, index: usize) -> Result<Plan, DocError> {
+        let spec = &self.variants.specs()[value];
+        self.planners.borrow_mut()[value].plan(spec, index, &|| Rc::new(self.position()))
+    }
+
+    fn fail_link(&self, index: usize, error: DocError) {
+        self.cue.take();
+        self.link_index.set(Some(index));
+        self.show_errors(vec![error]);
     }
 
     /// Returns a copy of the run, from which a link can be planned.
@@ -380,21 +416,19 @@ impl Controller {
         self.run.phases(|phases, player| FigurePosition { player: player.clone(), phases: phases.clone(), call })
     }
 
-    /// Brings the run to the start of a link, with its actions applied, and stores its cue.
-    fn prepare_link(&self, Plan { start, cue, end }: Plan) {
+    /// Brings the run to the start of a plan for `value`, with its actions applied.
+    fn prepare(&self, value: usize, Plan { start, cue, end }: &Plan) {
         // Each change below notifies the components, which would otherwise compute a clip for every passing state.
         self.cached_clip.replace(CachedClip { version: None, clip: Rc::new(cue.clip.clone()) });
         if let Some(start) = start {
-            self.restore(&start);
+            self.restore(value, start);
         }
         self.run.update_figure(|playback| playback.apply_planned(&cue.actions, end.phases.clone()));
         if self.run.now() != cue.start {
             self.seek(cue.start);
         }
 
-        let version = script_version(&self.run);
-        self.cached_clip.borrow_mut().version = Some(version);
-        self.cue.replace(Some((version, cue)));
+        self.cached_clip.borrow_mut().version = Some(script_version(&self.run));
     }
 
     fn apply(&self, actions: &[Action]) -> Result<(), DocError> {
@@ -414,7 +448,17 @@ impl Controller {
         self.run.with_player(|player| clip.reading_time_ms(player, self.lang))
     }
 
-    fn restore(&self, position: &FigurePosition) {
+    fn opening(&self, value: usize) -> Rc<FigurePosition> {
+        self.planners.borrow_mut()[value].opening(&self.variants.specs()[value])
+    }
+
+    fn reopen(&self, value: usize) {
+        self.restore(value, &self.opening(value));
+    }
+
+    /// The value changes only here, so that no component sees it together with the run of another value.
+    fn restore(&self, value: usize, position: &FigurePosition) {
+        self.values.current.set(value);
         self.run.update_figure(|playback| playback.restore(position.player.clone(), position.phases.clone()));
     }
 
@@ -466,6 +510,7 @@ impl Controller {
     /// If the run is playing, schedules a stop at the next note or at the end. If it has stopped at a note,
     /// resumes after a reading delay. If it has reached the end, loops or finishes.
     fn on_run_change(&self) {
+        self.record_result();
         let Some(playback) = self.playback.get() else { return };
         if self.auto_pause_ms().is_some() {
             return;
@@ -493,7 +538,8 @@ impl Controller {
         let is_unmodified = self.is_unmodified();
         self.playback.set(None);
 
-        if self.spec.has_steps
+        if self.spec().has_steps
+            && self.chosen_value().is_none()
             && let Some(cue) = &cue
         {
             for error in &cue.false_claims {
@@ -510,7 +556,7 @@ impl Controller {
             Playback::Step if cue.is_some() => Self::play_next,
             _ => return,
         };
-        if self.spec.should_loop {
+        if self.spec().should_loop {
             self.auto_pause_for(self.reading_time_ms().max(LOOP_PAUSE_MS), repeat);
         }
     }
