@@ -83,16 +83,21 @@ pub(crate) fn chapter_path(stem: &str) -> String {
     format!("{folder}{stem}.html")
 }
 
+/// The table of contents follows the title, unless a chapter puts this comment elsewhere.
+fn is_contents_marker(event: &Event<'_>) -> bool {
+    matches!(event, Event::Html(html) if html.trim() == "<!-- contents -->")
+}
+
 fn render_body(markdown: &str, root_url: &str, contents_label: Option<&str>) -> String {
     let mut events: Vec<_> = Parser::new_ext(markdown, Options::ENABLE_TABLES).collect();
     adapt_to_site(&mut events, root_url);
     add_heading_ids(&mut events);
 
     if let Some(label) = contents_label
-        && let Some(title_end) = events.iter().position(is_heading_end)
+        && let Some(index) = events.iter().position(is_contents_marker).or(events.iter().position(is_heading_end))
     {
         let contents = render_contents(&events, label);
-        events.insert(title_end + 1, Event::Html(contents.into()));
+        events.insert(index + 1, Event::Html(contents.into()));
     }
 
     let mut body = String::new();
@@ -194,6 +199,7 @@ mod tests {
         let list = "<ul>\n<li><a href=\"#b\">&lt;b&gt;</a></li>\n<li><a href=\"#b-1\">B</a></li>\n</ul>";
         assert!(html.contains("</h1>\n<nav") && html.contains(list), "{html}");
         assert!(!PAGE.render(headings)?.contains("<nav"));
+        assert!(PAGE.render(&format!("{headings}<!-- contents -->\n\n{text}"))?.contains("-->\n<nav"));
         assert!(!PAGE.render(&format!("# A\n{text}"))?.contains("<nav"));
         Ok(())
     }

@@ -51,7 +51,7 @@ describe("the book", () => {
       withPage({}, async (page) => {
         await open(page, chapter);
         const elements = await page.page.locator(".scenario mon-figure").all();
-        assert.equal(elements.length, read(`${chapter}.md`).split("\n##").length - 1);
+        assert.equal(elements.length, read(`${chapter}.md`).split("\n## ").length - 1);
         for (const [index, { file, at_ms, branch, text }] of sample([...notes.entries()], 5, lang === "en" ? 0 : 2)) {
           const element = elements[index];
           await start(page, element);

@@ -121,7 +121,7 @@ describe("the served articles", () => {
         page.assertNoComplaints();
       }));
 
-    test(`a long chapter opens with compact links to its sections at ${viewport.width} px`, () =>
+    test(`the guide opens with its figure, and then has compact links to its sections at ${viewport.width} px`, () =>
       withPage({ viewport }, async (page) => {
         for (const [chapter, name] of [["election", "On this page"], ["election.zh", "本页内容"]]) {
           await page.page.goto(`${page.origin}/docs/monscope/manual/${chapter}.html`);
@@ -129,7 +129,10 @@ describe("the served articles", () => {
           const [links, headings] = [contents.getByRole("link"), page.page.locator("main > h2")];
           assert.deepEqual(await links.allTextContents(), await headings.allTextContents());
           const box = await contents.boundingBox();
-          assert.ok(box.y < 200 && box.height < viewport.height / 2, JSON.stringify(box));
+          const figureBox = await page.page.locator("mon-figure").first().boundingBox();
+          assert.ok(figureBox.y < viewport.height * 0.7, JSON.stringify(figureBox));
+          assert.ok(box.y < figureBox.y + figureBox.height + viewport.height, JSON.stringify(box));
+          assert.ok(box.height < viewport.height / 2, JSON.stringify(box));
           await links.last().click();
           assert.ok(Math.abs((await headings.last().boundingBox()).y) < 2, "the section is at the top");
         }

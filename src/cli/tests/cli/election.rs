@@ -11,10 +11,11 @@ use monscope_view::learn::manual::Topic;
 use monscope_view::panels::code::{DecisionCode, Listings};
 
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
+use crate::run_with_stdin;
 
 const IMAGE_SIZE: &str = "600x400";
 
-/// Returns the text of each section and subsection of `docs/election.md`, and the path of its scenario without `.txt`.
+/// Returns the text of each section of `docs/election.md`, and the path of its scenario without `.txt`.
 fn read_sections(lang_suffix: &str) -> Vec<(String, String)> {
     let page = read_doc(&format!("election{lang_suffix}.md"));
     let parse_section = |text: &str| {
@@ -23,7 +24,27 @@ fn read_sections(lang_suffix: &str) -> Vec<(String, String)> {
         assert!(text.contains(&format!("]({name}{lang_suffix}.svg)")), "{name}: the image is of another scenario");
         (text.to_owned(), name.to_owned())
     };
-    page.split("\n##").skip(1).map(parse_section).collect()
+    page.split("\n## ").skip(1).map(without_subsections).map(parse_section).collect()
+}
+
+/// A subsection has its figure and its links inline.
+fn without_subsections(section: &str) -> &str {
+    section.split_once("\n### ").map_or(section, |(text, _)| text)
+}
+
+#[test]
+fn both_languages_have_the_same_inline_figures_and_their_claims_hold() {
+    let [english, chinese] = LANGUAGES.map(|(lang, lang_suffix)| {
+        let page = read_doc(&format!("election{lang_suffix}.md")).replace(&format!(" lang=\"{lang}\""), "");
+        let links = page.split("<a ").skip(1).filter_map(|rest| rest.split_once("\">"));
+        let figures = page.split("<mon-figure ").skip(1).filter_map(|rest| rest.split_once("</mon-figure>"));
+        let links = links.map(|(attributes, _)| format!("<a {attributes}\">link</a>\n"));
+        links.chain(figures.map(|(figure, _)| format!("<mon-figure {figure}</mon-figure>\n"))).collect::<String>()
+    });
+    assert_eq!(english, chinese);
+
+    let output = run_with_stdin("check -", &english);
+    assert!(output.status == 0 && output.stdout.contains("Found 5 figures"), "{}{}", output.stdout, output.stderr);
 }
 
 /// Returns the time of a scenario's only note, and the id of the branch that the scenario expects by then.
@@ -120,8 +141,7 @@ fn both_languages_link_to_every_listing() {
 #[test]
 fn the_sections_are_in_the_order_of_their_topics() {
     for (lang, lang_suffix) in LANGUAGES {
-        let mut sections = read_sections(lang_suffix);
-        sections.retain(|(text, _)| !text.starts_with('#'));
+        let sections = read_sections(lang_suffix);
         assert_eq!(sections.len(), Topic::Strategies as usize + 1, "{lang}: one section for each topic");
         for (section_index, (_, name)) in sections.iter().enumerate() {
             let scenario = read_doc(&format!("{name}.txt"));

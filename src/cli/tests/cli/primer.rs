@@ -15,7 +15,7 @@ use monscope_view::figure::check::check_figure;
 use monscope_view::figure::cue::Cue;
 use monscope_view::figure::links::LinkAttributes;
 use monscope_view::figure::planner::Planner;
-use monscope_view::figure::spec::FigureSpec;
+use monscope_view::figure::variants::Variants;
 
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 
@@ -89,7 +89,7 @@ fn both_languages_have_the_same_figures_and_links() -> io::Result<()> {
     assert_eq!(english.len(), chinese.len());
     for (english, chinese) in english.iter().zip(&chinese) {
         assert_eq!(read_links(english), read_links(chinese));
-        for name in ["id", "steps src", "from", "to", "view", "actions", "href"] {
+        for name in ["id", "steps src", "from", "to", "view", "actions", "vary", "href"] {
             assert_eq!(
                 attribute_values(&english.markdown, name),
                 attribute_values(&chinese.markdown, name),
@@ -155,13 +155,15 @@ fn the_example_in_the_readme_never_rewinds_and_ends_on_a_settled_cluster() {
 fn assert_no_rewind(html: &str, scenario: &str) -> Rc<Cue> {
     let tags: Vec<_> = find_tags(html, "a").into_iter().filter(|tag| LinkAttributes::read(tag).is_step()).collect();
     let links: Vec<_> = tags.iter().map(|tag| LinkAttributes::read(tag)).collect();
-    let spec = FigureSpec::parse(scenario, &find_tags(html, "mon-figure")[0], &links).expect("a valid figure");
-    let mut planner = Planner::new(&spec, &links);
-    let opening = planner.opening(&spec);
+    let variants = Variants::parse(scenario, &find_tags(html, "mon-figure")[0], &links).expect("a valid figure");
     let mut previous: Option<Rc<Cue>> = None;
-    for (index, tag) in tags.iter().enumerate() {
-        let cue = planner.plan(&spec, index, &|| opening.clone()).expect("a valid step").cue;
-        let earliest = previous.filter(|_| tag("data-reset").is_none()).map_or(spec.from, |step| step.stop);
+    for (index, (tag, value)) in tags.iter().zip(variants.written_values(&links)).enumerate() {
+        let spec = &variants.specs()[value];
+        let mut planner = Planner::new(spec, &variants.links_under(value, &links));
+        let opening = planner.opening(spec);
+        let cue = planner.plan(spec, index, &|| opening.clone()).expect("a valid step").cue;
+        let starts_over = tag("data-reset").is_some() || tag("data-set").is_some();
+        let earliest = previous.filter(|_| !starts_over).map_or(spec.from, |step| step.stop);
         assert!(cue.start >= earliest, "{:?} rewinds from {earliest:?} to {:?}", links[index], cue.start);
         assert_eq!(cue.false_claims, []);
         previous = Some(cue);
