@@ -92,9 +92,13 @@ impl LinkAttributes {
         Self { expect: None, monitor: None, is_target_optional: true, ..self.clone() }
     }
 
+    pub const fn has_target(&self) -> bool {
+        self.play.is_some()
+    }
+
     /// Returns whether a click on the link sets the figure in motion.
     pub const fn plays(&self) -> bool {
-        self.actions.is_some() || self.play.is_some()
+        self.actions.is_some() || self.has_target()
     }
 
     /// Returns whether the link controls playback, and is not just a monitor's badge.

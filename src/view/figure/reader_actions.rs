@@ -37,7 +37,9 @@ impl ReaderActions {
 
         // The reader may have scrubbed back to before the actions.
         let mut player = player.clone();
-        player.seek(last_entry.at);
+        if player.now() < last_entry.at {
+            player.seek(last_entry.at);
+        }
         let mut episodes = phases.episodes.clone();
         episodes.complete(&player, usize::MAX);
         let follows_conclusion =

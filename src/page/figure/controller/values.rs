@@ -108,9 +108,11 @@ impl Controller {
             return;
         }
 
-        // A phase ends at another time under each value, so a step's actions are always read under the same one.
+        // An earlier step's target comes at another time under each value, so read the actions under the same one.
         let starting_value = self.variants.starting_value();
-        let reference = if self.spec().has_steps { self.plan_link(starting_value, index).ok() } else { None };
+        let follows_target =
+            self.spec().has_steps && self.links.borrow()[..index].iter().any(LinkAttributes::has_target);
+        let reference = if follows_target { self.plan_link(starting_value, index).ok() } else { None };
         let (spec, end) = match &reference {
             Some(reference) => (&self.variants.specs()[starting_value], &reference.end),
             None => (&self.variants.specs()[value], &plan.end),
