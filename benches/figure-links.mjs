@@ -30,7 +30,7 @@ function articleWith(scenario, linkCount, attributes = "") {
 export async function measureFigureLinks(browser, origin, isSmokeTest) {
   for (const [name, scenario, fullLinkCount] of WORKLOADS.slice(0, isSmokeTest ? 1 : undefined)) {
     const linkCount = isSmokeTest ? 2 : fullLinkCount;
-    const times = await measureIn(browser, origin, articleWith(scenario, linkCount), "a[data-do]");
+    const times = await measureIn(browser, origin, articleWith(scenario, linkCount), "a[data-do]", 100);
     console.log(`${linkCount} links, ${name}`, {
       "first link, ms": times[0],
       "last link": times.at(-2),
@@ -39,7 +39,8 @@ export async function measureFigureLinks(browser, origin, isSmokeTest) {
   }
 
   for (const setting of SETTINGS.slice(0, isSmokeTest ? 1 : undefined)) {
-    const times = await measureIn(browser, origin, articleWith("monitors 5", 1, `vary="${setting}"`), "input[name]");
+    const article = articleWith("monitors 5", 1, `vary="${setting}"`);
+    const times = await measureIn(browser, origin, article, "input[type=radio]", 1000);
     console.log(setting, { "each value, ms": times.slice(0, -1), "second click": times.at(-1) });
   }
 }
@@ -50,13 +51,14 @@ export async function measureFigureLinks(browser, origin, isSmokeTest) {
  * @param {string} origin
  * @param {string} body
  * @param {string} selector
+ * @param {number} pauseMs the time before each click
  */
-async function measureIn(browser, origin, body, selector) {
+async function measureIn(browser, origin, body, selector, pauseMs) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   await page.route("**/links.html", (route) => route.fulfill({ contentType: "text/html", body }));
   await page.goto(`${origin}/links.html`);
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-  const times = await page.locator(selector).filter({ visible: true }).evaluateAll(timeClicks);
+  const times = await page.locator(selector).evaluateAll(timeClicks, pauseMs);
   await page.close();
   return times;
 }
@@ -64,11 +66,12 @@ async function measureIn(browser, origin, body, selector) {
 /**
  * Runs in the page. Clicks the elements in order, and then the last one again.
  * @param {HTMLElement[]} elements
+ * @param {number} pauseMs
  */
-async function timeClicks(elements) {
+async function timeClicks(elements, pauseMs) {
   const times = [];
   for (const element of [...elements, elements.at(-1)]) {
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
     const start = performance.now();
     element.click();
     // The figure renders in a microtask.
