@@ -31,7 +31,12 @@ pub(super) fn check_links(variants: &Variants, links: &[LinkAttributes], lang: L
         let reader = &mut readers[value];
         let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
 
-        match variants.value_set_by(link).and_then(|_| reader.follow(link, index, &mut add_finding)) {
+        if let Err(error) = variants.value_set_by(link) {
+            add_finding(FindingKind::Invalid, error);
+            continue;
+        }
+
+        match reader.follow(link, index, &mut add_finding) {
             Ok(None) => {}
             Ok(Some(cue)) => {
                 if let Some(error) = find_impossible_action(variants, link) {

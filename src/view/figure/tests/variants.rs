@@ -113,7 +113,7 @@ fn the_checker_names_an_unknown_setting_or_value_and_an_impossible_action() {
         ("", "monitors=3", KILL_A, "vary: expected two to six values, found 1"),
         ("", "monitors=1,2,3,4,5,6,7", KILL_A, "vary: expected two to six values, found 7"),
         ("", "monitors=3,5", &[("data-set", "monitors=7")], "expected one of: monitors=3, monitors=5"),
-        ("", "monitors=3,5", &[("data-set", "mon_lease=3s")], "`mon_lease=3s` is not in the figure's `vary`"),
+        ("", "monitors=3,5", &[("data-set", "mon_lease=3s")], "data-set: `mon_lease=3s` is not in the figure's"),
         ("", "monitors=3,5", &[("data-do", "kill e")], "data-do: with `monitors=3`: `e` is not a monitor"),
         (
             "",
