@@ -108,7 +108,13 @@ test("a figure keeps the author's choice after an action", () =>
     await expectDetails(figure, ["peon"]);
 
     await figure.getByRole("button", { name: "Kill mon.a" }).click();
-    await figure.getByRole("note").filter({ hasText: "mon.b is the leader." }).waitFor();
-    await figure.getByRole("status").filter({ hasText: "a quorum of 2" }).waitFor();
+    await figure.getByRole("note").filter({ hasText: "mon.b leads. Map updates were blocked" }).waitFor();
     await expectDetails(figure, ["peon"]);
+
+    // The result names no hidden detail, so go back to a caption that does.
+    const [note, status] = [figure.getByRole("note"), figure.getByRole("status")];
+    await figure.getByRole("slider").press("ArrowLeft");
+    await figure.getByRole("slider").press("ArrowLeft");
+    await status.filter({ hasText: /epoch|quorum/ }).waitFor();
+    assert.doesNotMatch(await note.textContent(), /epoch|quorum/);
   }));

@@ -39,9 +39,9 @@ testEachRule("the README's figure plays its links, and its caption is translated
     const caption = page.page.locator("mon-figure").getByRole("note");
     await expectText(page, /MON\.A IS LEADING/, caption);
     await page.page.getByRole("link", { name: "KILL THE LEADER" }).click();
-    await expectText(page, /MON\.B IS LEADING/, caption);
+    await expectText(page, /MON\.B LEADS/, caption);
     await page.page.getByRole("link", { name: "BRING MON.A BACK" }).click();
-    await expectText(page, /MON\.A IS LEADING/, caption);
+    await expectText(page, /MON\.A LEADS/, caption);
     await expectExactTranslation(page);
     page.assertNoComplaints();
   }));
