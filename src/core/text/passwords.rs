@@ -4,9 +4,6 @@
 //! `keys` applies. Most rules mask the rest of the line, so the parsers read the original text.
 
 use std::borrow::Cow;
-use std::sync::LazyLock;
-
-use aho_corasick::AhoCorasick;
 
 pub const REDACTED: &str = "REDACTED";
 
@@ -32,13 +29,14 @@ const OTHER_MARKERS: [&str; 9] = ["set_mon_vals ", " = '", "key ", "://", "|", "
 /// Returns the offset from which the rest of a line is masked.
 type Rule = fn(&str) -> Option<usize>;
 
+/// Returns the texts that can start a rule. A text that has none of them needs no masking.
+pub fn markers() -> impl Iterator<Item = &'static str> {
+    VALUE_MARKERS.into_iter().chain(SECRET_NAMES).chain(OTHER_MARKERS)
+}
+
 /// Masks each line of `text`. Returns it borrowed if no rule applies.
 pub fn mask(text: &str) -> Cow<'_, str> {
-    static MARKERS: LazyLock<AhoCorasick> = LazyLock::new(|| {
-        let markers = VALUE_MARKERS.iter().chain(&SECRET_NAMES).chain(&OTHER_MARKERS);
-        AhoCorasick::new(markers).expect("the markers are within the automaton's limits")
-    });
-    if !MARKERS.is_match(text) {
+    if !markers().any(|marker| text.contains(marker)) {
         return Cow::Borrowed(text);
     }
 

@@ -4,10 +4,10 @@ use std::io::Write;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use monscope_core::text::passwords::{self, REDACTED};
 
 use super::logs::parse::commands::{self, Command};
 use super::logs::parse::parser::{first_record_length, has_timestamp};
+use crate::evidence::passwords::{self, REDACTED};
 use crate::files::{Problem, UNREAD_PLACEHOLDER};
 use crate::phrase;
 

@@ -18,6 +18,7 @@ pub(crate) mod leader;
 pub mod logs;
 pub mod masked_copy;
 pub mod observation;
+mod passwords;
 mod reader;
 mod scenario_evidence;
 mod status_text;

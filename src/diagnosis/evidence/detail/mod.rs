@@ -7,9 +7,8 @@ mod slow_ops;
 mod step_results;
 mod system_error;
 
-use monscope_core::text::passwords;
-
 use super::observation::{Fact, Message, Observation};
+use crate::evidence::passwords;
 pub(crate) use crash::{Crash, CrashKind};
 pub(crate) use health::{FailedCheck, HealthTopic};
 pub(crate) use slow_ops::SlowOps;

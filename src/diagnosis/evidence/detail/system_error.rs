@@ -1,9 +1,8 @@
 //! Parses the operation, path and error text from a log line about a failed system call.
 
-use monscope_core::text::passwords;
-
 use super::sanitize;
 use crate::evidence::observation::Message;
+use crate::evidence::passwords;
 
 /// The category of a system error, which determines the troubleshooting step to suggest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

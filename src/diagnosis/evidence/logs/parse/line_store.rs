@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use monscope_core::text::passwords;
+use crate::evidence::passwords;
 
 const MAX_LINE_BYTES: usize = 400;
 
