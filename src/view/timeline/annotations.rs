@@ -143,7 +143,8 @@ impl TimelineView<'_> {
 
     fn draw_time_of_day(&self, clock: WallClock, out: &mut Vec<Shape>) {
         let y = self.heights.axis();
-        let width = self.x(self.facts.until).clamp(1.0, self.viewport.width.max(1.0));
+        // `clamp` would link the formatting of floats, for its panic message.
+        let width = self.x(self.facts.until).min(self.viewport.width).max(1.0);
         let font = TextStyle::new("ink-2", 11.0).anchor(Anchor::Middle);
 
         let mut lines = vec![[0.0, y, width, y]];

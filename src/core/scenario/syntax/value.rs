@@ -83,7 +83,7 @@ impl Value {
 
 /// Whether a string would be mistaken for a number or a boolean if it were shown without its quotes.
 fn resembles_other_type(text: &str) -> bool {
-    text.parse::<f64>().is_ok() || text.parse::<bool>().is_ok()
+    Number::parse(text).is_some() || text.parse::<bool>().is_ok()
 }
 
 impl Serialize for Value {

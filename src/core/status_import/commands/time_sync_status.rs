@@ -26,5 +26,6 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
 fn read_skew_secs(monitor: &Node<'_>) -> Option<String> {
     let details = text_field(monitor, "details")?;
     let skew_secs = details.strip_prefix("clock skew ")?.split('s').next()?;
-    skew_secs.parse::<f64>().is_ok_and(f64::is_finite).then(|| skew_secs.to_owned())
+    // The page already has this parser. That of `f64` would add 13 kB.
+    skew_secs.parse::<serde_json::Number>().is_ok().then(|| skew_secs.to_owned())
 }
