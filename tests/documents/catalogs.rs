@@ -8,7 +8,8 @@ use monscope_core::mon::State;
 use monscope_core::mon::branches::BRANCHES;
 use monscope_core::scenario::gallery::{Entry, GALLERY};
 use monscope_core::text::glossary::TERMS;
-use monscope_core::text::{ENGLISH_BRANCHES, Lang, Phrase, parse_catalog};
+use monscope_core::text::phrase::{NavSandboxTitle, PracticeExercise};
+use monscope_core::text::{ENGLISH_BRANCHES, Lang, Phrase, parse_catalog, stable_hash};
 use monscope_site::list_files;
 use monscope_view::wording::{outcome_text_id, state_text_id};
 
@@ -70,5 +71,22 @@ fn each_phrase_is_used_by_the_crate_that_defines_it() {
         let ids = tables.flat_map(|(_, table)| *table).map(|phrase| phrase.id());
         let unused: Vec<_> = ids.filter(|id| !words.contains(*id) && !worker_words.contains(*id)).collect();
         assert_eq!(unused, [""; 0], "move these phrases out of src/{folder}, or delete them");
+    }
+}
+
+/// A catalog finds a text by the hash of its id. If this fails, rename one of the two texts.
+#[test]
+fn different_ids_have_different_keys() {
+    let mut id_by_key = BTreeMap::from([(Phrase::verbatim("").key(), String::new())]);
+    for (id, _) in english_catalogs().into_iter().flat_map(|(_, entries)| entries) {
+        let first_id = id_by_key.entry(stable_hash(&id)).or_insert_with(|| id.clone());
+        assert_eq!(*first_id, id);
+    }
+}
+
+#[test]
+fn the_titles_of_the_sandbox_and_the_exercise_are_translated() {
+    for title in [NavSandboxTitle, PracticeExercise] {
+        assert_eq!(Lang::Zh.translate_built_in(Lang::En.text(title)), Lang::Zh.text(title));
     }
 }

@@ -1,9 +1,17 @@
 //! Parses translation catalogs, which have one `id = text` entry per line.
 
-use std::collections::BTreeMap;
+use super::{PhraseKey, stable_hash};
 
-/// A map from phrase id to text, for one language.
-pub(super) type Catalog = BTreeMap<&'static str, &'static str>;
+/// The texts of one language, sorted by key.
+pub(super) struct Catalog(Vec<(PhraseKey, &'static str)>);
+
+impl Catalog {
+    pub(super) fn get(&self, key: PhraseKey) -> Option<&'static str> {
+        let index = self.0.binary_search_by_key(&key, |(key, _)| *key).ok()?;
+        let (_, text) = self.0[index];
+        Some(text)
+    }
+}
 
 /// Yields each entry as `(id, text)`, or the line itself if it is malformed.
 ///
@@ -28,5 +36,8 @@ fn parse_entry(line: &str) -> Result<(&str, &str), &str> {
 /// English. The tests report such entries.
 pub(super) fn load(sources: &[&'static str]) -> Catalog {
     let entries = sources.iter().flat_map(|source| parse_catalog(source));
-    entries.filter_map(Result::ok).filter(|(_, text)| !text.is_empty()).collect()
+    let valid_entries = entries.filter_map(Result::ok).filter(|(_, text)| !text.is_empty());
+    let mut texts: Vec<_> = valid_entries.map(|(id, text)| (stable_hash(id), text)).collect();
+    texts.sort_by_cached_key(|(key, _)| u64::from(*key));
+    Catalog(texts)
 }

@@ -3,7 +3,7 @@
 use std::sync::{LazyLock, OnceLock};
 
 use super::catalog::Catalog;
-use super::{Phrase, catalog, phrase};
+use super::{Phrase, PhraseKey, catalog, phrase, stable_hash};
 
 /// Expands to the contents of the catalog files in `locales/<tag>/`.
 macro_rules! catalogs {
@@ -65,7 +65,7 @@ impl Lang {
 
     /// The template of a phrase, with its placeholders.
     pub fn template(self, phrase: Phrase) -> &'static str {
-        self.translate(phrase.id, phrase.english)
+        self.translation(phrase.key).unwrap_or(phrase.english)
     }
 
     /// The text of a phrase that has no placeholders.
@@ -92,14 +92,18 @@ impl Lang {
     }
 
     pub fn translate<'a>(self, id: &str, english: &'a str) -> &'a str {
+        self.translation(stable_hash(id)).unwrap_or(english)
+    }
+
+    fn translation(self, key: PhraseKey) -> Option<&'static str> {
         match self {
-            Self::En => english,
-            _ => self.lookup(id).unwrap_or(english),
+            Self::En => None,
+            _ => self.catalog()?.get(key),
         }
     }
 
     pub fn lookup(self, id: &str) -> Option<&'static str> {
-        self.catalog()?.get(id).copied()
+        self.catalog()?.get(stable_hash(id))
     }
 
     fn catalog(self) -> Option<&'static Catalog> {

@@ -20,7 +20,7 @@ macro_rules! phrases {
         pub(super) const ALL: &[$crate::text::Phrase] = &[$($name,)*];
 
         $(
-            #[allow(non_upper_case_globals, reason = "the name is the phrase's key in the catalogs")]
+            #[allow(non_upper_case_globals, reason = "the name is the phrase's id in the catalogs")]
             pub const $name: $crate::text::Phrase = $crate::text::Phrase::new(stringify!($name), $text);
         )*
     };
@@ -70,22 +70,37 @@ pub use xml::{escape_markup, escape_text, escape_xml};
 /// a placeholder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Phrase {
-    id: &'static str,
+    key: PhraseKey,
     english: &'static str,
+    #[cfg(not(target_arch = "wasm32"))]
+    id: &'static str,
 }
 
+/// Identifies a text in every language. It is a hash of the text's id, so that the wasm need not contain the ids.
+pub type PhraseKey = u32;
+
 impl Phrase {
-    /// Creates a phrase with the catalog key `id`. Only the tables call this.
+    /// Creates a phrase that has this id in the catalogs. Only the tables call this.
     pub const fn new(id: &'static str, english: &'static str) -> Self {
-        Self { id, english }
+        Self {
+            key: stable_hash(id),
+            english,
+            #[cfg(not(target_arch = "wasm32"))]
+            id,
+        }
     }
 
     /// Creates a phrase that has no id, and so is never translated.
     pub const fn verbatim(template: &'static str) -> Self {
-        Self { id: "", english: template }
+        Self::new("", template)
     }
 
-    /// The constant's name, which is the same in every language.
+    pub const fn key(self) -> PhraseKey {
+        self.key
+    }
+
+    /// The constant's name, for the tests that check the catalogs.
+    #[cfg(not(target_arch = "wasm32"))]
     pub const fn id(self) -> &'static str {
         self.id
     }

@@ -27,7 +27,7 @@ fn marks_for_monitor(scene: &Scene, id: MonId) -> impl Iterator<Item = &FindingM
 fn dedup_by_label<'a>(marks: impl Iterator<Item = &'a FindingMark>) -> Vec<&'a FindingMark> {
     let mut unique_marks: Vec<&FindingMark> = Vec::new();
     for mark in marks {
-        if unique_marks.iter().all(|kept_mark| kept_mark.label_id != mark.label_id) {
+        if unique_marks.iter().all(|kept_mark| kept_mark.label_key != mark.label_key) {
             unique_marks.push(mark);
         }
     }

@@ -2,13 +2,14 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::text::PhraseKey;
+
 /// A marker that shows a finding on one monitor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FindingMark {
     pub monitor: u8,
     pub label: String,
-    /// The id of the label's phrase.
-    pub label_id: String,
+    pub label_key: PhraseKey,
     pub symbol: MarkSymbol,
     pub is_possible: bool,
     /// Whether the finding applies now. Inactive marks are included to keep the layout stable during playback.

@@ -10,8 +10,8 @@ use crate::text::{Lang, phrase};
 /// English text, so translating one requires this lookup. The ids do not depend on the wording, so a reworded text
 /// keeps its translation.
 static IDS_BY_ENGLISH_TEXT: LazyLock<BTreeMap<&str, String>> = LazyLock::new(|| {
-    let titles = [phrase::NavSandboxTitle, phrase::PracticeExercise]
-        .map(|title| (title.id().to_owned(), Lang::En.template(title)));
+    let titles = [("NavSandboxTitle", phrase::NavSandboxTitle), ("PracticeExercise", phrase::PracticeExercise)]
+        .map(|(id, title)| (id.to_owned(), Lang::En.template(title)));
     let texts = GALLERY.iter().flat_map(Entry::translatable_texts).chain(titles);
     let former_notes = FORMER_NOTES.lines().filter_map(|line| line.split_once(' '));
     let former_notes = former_notes.map(|(id, english)| (id.to_owned(), english));

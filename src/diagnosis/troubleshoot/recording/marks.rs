@@ -121,7 +121,7 @@ pub(super) fn add_marks(recording: &mut Recording, finding: &Finding, lang: Lang
         let mark = FindingMark {
             monitor,
             label: lang.owned(label),
-            label_id: label.id().to_owned(),
+            label_key: label.key(),
             symbol: mark_symbol(finding, &peers),
             is_possible: finding.confidence == Confidence::Possible,
             is_active: false,

@@ -221,7 +221,7 @@ fn render_topic(context: &ItemContext<'_>, title: Phrase, entries: &[LearnEntry]
     let count_label = phrase::LearnFinishedCount.with("n", finished_count as u64).with("all", total_count as u64);
 
     html! {
-        <div key={title.id()}>
+        <div key={title.key()}>
             <h2>{ lang.text(title) }{ " " }<small>{ (finished_count > 0).then(|| count_label.text(lang)) }</small></h2>
             <ul>{ for entries.iter().map(|entry| item::view(context, entry, Level::Top)) }</ul>
         </div>
