@@ -69,7 +69,8 @@ impl Ranking {
     }
 
     fn apply_to(&self, monmap: &mut Monmap) {
-        monmap.members.sort_by_key(|member| self.members.iter().position(|ranked| ranked.name == member.name));
+        let position_of = |name: &str| self.members.iter().position(|ranked| ranked.name == name);
+        monmap.members.sort_by_cached_key(|member| position_of(&member.name));
         for (member, ranked) in monmap.members.iter_mut().zip(&self.members) {
             member.has_known_rank = ranked.is_known;
         }
@@ -137,7 +138,7 @@ impl Membership {
             is_known: is_complete || ranks.contains_key(name),
         };
         let mut members: Vec<RankedMember> = all_ranks.into_iter().map(to_member).collect();
-        members.sort_by_key(|member| member.rank);
+        members.sort_by_cached_key(|member| u64::from(member.rank));
         Some(Ranking { members, size: self.size })
     }
 

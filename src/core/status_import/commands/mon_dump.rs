@@ -101,7 +101,7 @@ fn parse_dump_at(lines: &LineCursor<'_>, offset: usize) -> Option<ParseResult> {
     let position = Position { line: (lines.index + offset + first_member_index) as u32 + 1, column: 1 };
 
     // Restore rank order and remove duplicates, because pasted lines may be sorted by name or repeated.
-    dump_lines.sort_by_key(|line| parse_rank(line));
+    dump_lines.sort_by_cached_key(|line| parse_rank(line));
     dump_lines.dedup();
     let ranks = dump_lines.iter().filter_map(|line| parse_rank(line));
     if ranks.enumerate().any(|(index, rank)| index != rank) {

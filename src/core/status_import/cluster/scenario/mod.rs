@@ -188,7 +188,8 @@ impl<'a> ObservedCluster<'a> {
         listing.monmap_epoch = chosen_monmap.epoch.or(listing.monmap_epoch).or_else(|| self.default_monmap_epoch());
 
         if chosen_monmap.members.iter().any(|member| member.has_known_rank) {
-            listing.mons.sort_by_key(|mon| chosen_monmap.members.iter().position(|member| member.name == mon.name));
+            let position_of = |name: &str| chosen_monmap.members.iter().position(|member| member.name == name);
+            listing.mons.sort_by_cached_key(|mon| position_of(&mon.name));
         }
         if chosen_monmap.is_in_rank_order() {
             let guessed_rank_remarks =
