@@ -28,7 +28,7 @@ const BINARIES: [&str; 3] = ["monscope-page", "monscope-figure-app", "monscope-f
 
 /// The wasm-opt flag that sorts functions by name, which groups similar code and so improves compression.
 ///
-/// The other passes are omitted, because they take minutes and save only a further 1% after gzip.
+/// The other passes are omitted, because they take minutes and save only a further 2% after gzip.
 const SORT_FUNCTIONS_FLAG: &str = "--reorder-functions-by-name";
 
 /// Environment variables that configure the native build, and so are cleared for the wasm build.
