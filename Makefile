@@ -34,7 +34,7 @@ optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monsc
 
 # The end-to-end tests that catch the most bugs. `make test-page-long` runs the rest.
 quick_page := $(patsubst %,./%.test.mjs,drafts editor episodes figure figure-steps first-screen keyboard lesson page \
-	practice story troubleshoot why)
+	practice preview story troubleshoot why)
 optimized_page := ./installed.test.mjs ./weight.test.mjs
 long_page = $(filter-out $(quick_page) $(optimized_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
 sphinx_tests = $(env) PYTHONPATH=target/embed/python "$$SPHINX_PYTHON" -m unittest discover -s tests/sphinx

@@ -17,9 +17,10 @@ export const CONNECTIONS = {
   ordinary: { offline: false, latency: 30, downloadThroughput: 2_500_000, uploadThroughput: 2_500_000 },
 };
 
-/** Three roads to the same story. */
+/** Several roads to the same story. */
 const ROADS = {
   "the page": "/docs/monscope/",
+  "the page in Chinese": "/docs/monscope/?lang=zh",
   "a link to a story": "/docs/monscope/?scenario=leader-dies",
   "an element in a text": "/fixtures/moving.html",
 };
@@ -38,6 +39,7 @@ function watch() {
     for (const { startTime, value } of list.getEntries()) window.seen.shifts.push([startTime, value]);
   }).observe({ type: "layout-shift", buffered: true });
   let changes = 0;
+  let previousFilmTime;
   const { clearRect } = CanvasRenderingContext2D.prototype;
   CanvasRenderingContext2D.prototype.clearRect = function (...area) {
     changes += 1;
@@ -46,10 +48,11 @@ function watch() {
   const look = (now) => {
     if (document.querySelector("mon-figure")) return lookAtFigure(now);
     const root = document.querySelector("mon-scope")?.shadowRoot ?? document;
-    const films = [...root.querySelectorAll("svg")].filter((svg) => svg.querySelector("animate, animateMotion"));
-    if (films.some((film) => !film.animationsPaused() && film.getCurrentTime() > 0)) changes += 1;
-    // The first screen does not move, so its preview counts once it is there.
-    if (!films.length && root.querySelector(".until [data-disc]")) changes += 1;
+    const film = root.querySelector("svg[data-clock]");
+    const filmTime = film instanceof SVGSVGElement ? film.getCurrentTime() : undefined;
+    if (filmTime > previousFilmTime) changes += 1;
+    previousFilmTime = filmTime;
+    watchStory(root, now);
     // A worker paints the cluster, which may start before its preview has moved.
     if (!window.seen.moves && document.querySelector("mon-scope")?.cluster?.snapshot().at_ms > 0) changes += 1;
     if (changes >= 3) window.seen.moves ??= now;
@@ -59,6 +62,18 @@ function watch() {
     monitor?.dispatchEvent(new MouseEvent("click", { bubbles: true, composed: true }));
     if (root.querySelector("[role=menuitem]")) window.seen.answers = performance.now();
     else requestAnimationFrame(look);
+  };
+  /** Clicks Continue as soon as it is there. It has responded once its label has changed and the cluster moves. */
+  const watchStory = (/** @type {ParentNode} */ root, /** @type {number} */ now) => {
+    if (root.querySelector(".story .note")?.textContent) window.seen.readable ??= now;
+    const button = /** @type {HTMLElement} */ (root.querySelector(".story-foot .primary"));
+    if (!button || window.seen.continues) return;
+    if (window.seen.continueLabel === undefined) {
+      window.seen.continueLabel = button.textContent;
+      button.click();
+    } else if (button.textContent !== window.seen.continueLabel && changes > 0) {
+      window.seen.continues = now;
+    }
   };
   const lookAtFigure = (/** @type {number} */ now) => {
     const cluster = document.querySelector("mon-figure")["cluster"];
@@ -107,7 +122,9 @@ async function visit(browser, address, answers, { connection, cpuSlowdown = 1 })
     const [painted] = performance.getEntriesByName("first-contentful-paint");
     // What a click moves is as it should be.
     const shifts = seen.shifts.filter(([at]) => !(at >= seen.clicked)).map(([, value]) => value);
-    return { ...seen, painted: painted?.startTime, ...sizes, shift: shifts.reduce((sum, value) => sum + value, 0) };
+    const wasm = /** @type {PerformanceResourceTiming} */ (files.find(({ name }) => name.endsWith("_bg.wasm")));
+    const times = { painted: painted?.startTime, wasm: wasm?.responseEnd };
+    return { ...seen, ...times, ...sizes, shift: shifts.reduce((sum, value) => sum + value, 0) };
   });
   await context.close();
   return result;
@@ -177,8 +194,11 @@ export async function measureStartup(browser, title, options) {
     const middle = (key) => median(visits.map((visited) => visited[key] ?? NaN));
     console.log(`${title}: ${name}`, {
       "something to see, ms": Math.round(middle("painted")),
+      ...(middle("readable") && { "first sentence, ms": Math.round(middle("readable")) }),
+      ...(middle("continues") && { "Continue responds, ms": Math.round(middle("continues")) }),
       "moving, ms": Math.round(middle("moves")),
       ...(connection && { "kB until then": Math.round(middle("bytes") / 100) / 10 }),
+      ...(isOurs && { "the wasm has arrived, ms": Math.round(middle("wasm")) }),
       ...(isOurs && { "a click is answered, ms": Math.round(middle("answers")) }),
       "layout shift": Math.round(middle("shift") * 1_000) / 1_000,
     });

@@ -39,6 +39,7 @@ cfg_select! {
         pub use browser::scripts::LoaderServices;
         pub use element::exports::{Mounted, Run, mount, script_params};
         pub use element::figure::MountedFigure;
+        pub use element::preview::PreviewPosition;
     }
     _ => {}
 }

@@ -14,25 +14,23 @@ use crate::{Sources, convert_sections, course};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The style sheets that are concatenated into `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 14] = [
+const ELEMENT_STYLES: [&str; 11] = [
     "monscope",
     "controls",
     "bar",
     "panels",
-    "sequence",
-    "code",
     "prose",
     "layout",
     "phases",
-    "episodes",
-    "comparison",
     "lesson",
-    "recorded",
+    "first-screen",
+    "preview",
     "print",
 ];
 
 /// The style sheets of `tools.css`, which loads with the wasm so that it does not delay the preview.
-const TOOL_STYLES: [&str; 5] = ["learn", "troubleshoot", "editor", "experiments", "first-screen"];
+const TOOL_STYLES: [&str; 9] =
+    ["sequence", "code", "episodes", "comparison", "recorded", "learn", "troubleshoot", "editor", "experiments"];
 
 /// The style sheets that are concatenated into `figure.css`, in cascade order.
 const FIGURE_STYLES: [&str; 6] = ["monscope", "controls", "sequence", "code", "prose", "figure"];

@@ -11,7 +11,19 @@ const BUNDLES: [&str; 4] = ["failure.js", "figure-blocks.js", "monscope-element.
 
 /// The scripts that the bundles import statically. Bundling them saves a round trip before the first paint, and a
 /// cached copy from another build cannot prevent a bundle from running.
-const BUNDLED_IMPORTS: [&str; 5] = ["loader.js", "paper.js", "poster.js", "room.js", "telling.js"];
+const BUNDLED_IMPORTS: [&str; 11] = [
+    "loader.js",
+    "paper.js",
+    "preview.js",
+    "preview-animation.js",
+    "preview-clicks.js",
+    "preview-labels.js",
+    "preview-options.js",
+    "preview-outline.js",
+    "preview-story.js",
+    "room.js",
+    "telling.js",
+];
 
 pub(crate) fn run(site_dir: &Path) -> Result<()> {
     let is_installed = Command::new("esbuild").arg("--version").output().is_ok();

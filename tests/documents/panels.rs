@@ -16,6 +16,6 @@ fn every_list_of_panels_agrees_with_the_core() {
     let parts: BTreeSet<&str> = Panel::showable().into_iter().map(Panel::name).collect();
 
     assert_eq!(listed_names(include_str!("../../www/element/room.js"), "const PANELS ="), tabs);
-    assert_eq!(listed_names(include_str!("../../www/element/poster.js"), "const PANELS ="), &tabs & &parts);
+    assert_eq!(listed_names(include_str!("../../www/element/preview-options.js"), "const PANELS ="), &tabs & &parts);
     assert_eq!(listed_names(include_str!("../../www/sphinx/sphinx_monscope/options.py"), "PARTS ="), parts);
 }

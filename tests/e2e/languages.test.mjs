@@ -122,17 +122,18 @@ test("an element that waits for a click says so in its language", () =>
     page.assertNoComplaints();
   }));
 
-test("a film that stands for a Chinese cluster moves, and says nothing in English", () =>
+test("the preview of a Chinese element is in Chinese", () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0");
     await page.page.evaluate(() => {
       document.body.innerHTML = '<mon-scope lang="zh" scenario="leader-dies" load="click"></mon-scope>';
     });
-    const film = page.page.locator("mon-scope .until svg");
+    const film = page.page.locator("mon-scope .until svg:has([data-disc])");
     await film.getByText("mon.a", { exact: true }).first().waitFor({ state: "attached" });
     assert.ok((await film.locator("animate, animateMotion").count()) > 5, "it moves");
-    const words = (await film.locator("text").allTextContents()).filter((text) => /[a-z]{2}/.test(text));
-    assert.deepEqual([...new Set(words)].sort(), ["mon.a", "mon.b", "mon.c", "mon.d", "mon.e"]);
+    const texts = (await film.locator("text").allTextContents()).join("\n");
+    assert.match(texts, /\p{Script=Han}/u);
+    assert.doesNotMatch(texts, /leads|blocked|killed/);
     await page.page.getByRole("button", { name: "开始" }).waitFor();
   }));
 

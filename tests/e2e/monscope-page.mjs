@@ -35,11 +35,6 @@ function keepNavigationEntries() {
   document.addEventListener("readystatechange", () => (performance.getEntriesByType = entries), { once: true });
 }
 
-/** SVG animations ignore Playwright's clock. A playing preview would add the download time to the run's start. */
-function keepPreviewsPaused() {
-  SVGSVGElement.prototype.unpauseAnimations = () => {};
-}
-
 export class MonscopePage {
   /** What went wrong without anybody asking: errors on the console, policy violations, requests to other hosts. */
   complaints = [];
@@ -72,7 +67,6 @@ export class MonscopePage {
       await context.addInitScript(keepNavigationEntries);
       await context.clock.pauseAt(0);
       await context.addInitScript(useSmallFrameIds);
-      await context.addInitScript(keepPreviewsPaused);
     }
     const opened = new MonscopePage(await context.newPage(), origin);
     opened.#hasManualClock = clock === "manual";

@@ -17,7 +17,7 @@ use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
 use monscope_test_support::cases::sample;
 use monscope_view::draw::Form;
-use monscope_view::draw::animation::{AnimatedElement, Animation, ColorSource, Track, svg};
+use monscope_view::draw::animation::{AnimatedElement, Animation, Track, svg};
 use monscope_view::export::animation::slides::SlideDeck;
 use monscope_view::export::animation::{AnimationOptions, busiest, exceeds_keyframes, record_animation, whole_story};
 use monscope_view::wording::comparison::labels;
@@ -41,7 +41,7 @@ pub(super) fn options(scenario: &Scenario) -> AnimationOptions {
 
 fn render_svg(animation: &Animation) -> String {
     let (light, dark) = (theme::palette(false), theme::palette(true));
-    svg(animation, ColorSource::Embedded(&light, Some(&dark)))
+    svg(animation, &light, Some(&dark))
 }
 
 /// Whether every element is closed, in the right order.

@@ -5,4 +5,5 @@ mod animation;
 mod compared_exports;
 mod contrast;
 mod image;
+mod preview;
 mod text_fit;

@@ -2,7 +2,7 @@
 // and the style sheets are fetched once, beside this file. What there is to know stands in monscope.d.ts.
 import { Base, Lifecycle, loadWasm, once, paintsSlowly, styleLoader } from "./loader.js";
 import { printAll } from "./paper.js";
-import { Poster } from "./poster.js";
+import { Preview } from "./preview.js";
 import { room } from "./room.js";
 import { catalogOf, fetchScenario, languageOf, pageParams, tell, textOf, translations } from "./telling.js";
 
@@ -157,11 +157,10 @@ class MonScope extends Base {
     const isStandalone = this.hasAttribute("from-address");
     if (isStandalone) applyParams(this, pageParams());
     let src = this.getAttribute("src");
-    const poster = new Poster(this);
+    const preview = new Preview(this);
     const waitsForClick = !isStandalone && isSpared(this);
-    const language = languageOf(this);
     // The small files are requested first.
-    const preview = Promise.all([loadStyle(), poster.fetch()]);
+    const previewFiles = Promise.all([loadStyle(), preview.fetch()]);
     const load = async () => {
       if (isStandalone && window.monscopeOffline?.isSingleFile) {
         const { scriptParams } = await loadApp();
@@ -173,24 +172,24 @@ class MonScope extends Base {
     let loading = waitsForClick ? undefined : load();
     // Reported below.
     loading?.catch(() => {});
-    const [applyStyle] = await preview;
+    const [applyStyle] = await previewFiles;
     if (session.isOver) return;
     const sheets = applyStyle(this);
     this.shadowRoot.replaceChildren(this.#spacer);
-    poster.show(language);
+    preview.show();
     enlarge(this);
     if (waitsForClick) {
-      await poster.touched(language);
+      await preview.waitForClick();
       this.setAttribute("autoplay", "");
       loading = load();
     }
     const [text, { mount, kit, applyToolsStyle }] = await loading;
     if (session.isOver) return;
     applyToolsStyle(this, sheets);
-    this.#lifecycle.mount(() => mount(this, this.shadowRoot, text, kit, poster.stop()));
+    this.#lifecycle.mount(() => mount(this, this.shadowRoot, text, kit, preview.stop()));
     enlarge(this);
     // The preview stays until the cluster has been drawn.
-    requestAnimationFrame(() => requestAnimationFrame(() => poster.leave()));
+    requestAnimationFrame(() => requestAnimationFrame(() => preview.leave()));
     this.#source = { src, text };
     // The attributes may have changed during the download.
     this.#update(session);

@@ -1,6 +1,7 @@
 // On paper, an element whose cluster isn't there yet, as nobody has scrolled to it, shows a picture from the film of
 // its run. Of a scenario without a film the text is printed. Clusters that are there print by themselves.
-import { between, clockOf, wanted } from "./poster.js";
+import { PreviewAnimation, animationUrl } from "./preview-animation.js";
+import { readPreviewOptions } from "./preview-options.js";
 import { hasQuestions, inlineText, titleOf } from "./telling.js";
 
 /** Asks for a text, and waits for it: a browser that prints waits for nothing else. */
@@ -16,16 +17,14 @@ function read(address) {
 }
 
 /** The film at the instant that the element begins with, or when the first thing happens. */
-function showFilm(sheet, svg, at) {
-  sheet.innerHTML = `<h1></h1><p class="said"></p><div>${svg}</div>`;
-  const film = sheet.querySelector("svg");
-  const notes = [...film.querySelectorAll("desc")];
-  const instant = at ?? Number((notes[1] ?? notes[0])?.dataset.at ?? 0);
-  const note = notes.filter((one) => Number(one.dataset.at) <= instant).at(-1);
-  sheet.querySelector("h1").textContent = film.querySelector("title").textContent;
-  sheet.querySelector("p").textContent = note?.textContent ?? "";
-  film.pauseAnimations();
-  film.setCurrentTime(between(clockOf(film), 1, 0, instant) / 1000);
+function showFilm(sheet, film, at) {
+  sheet.innerHTML = '<h1></h1><p class="said"></p><div></div>';
+  const steps = film.steps(false);
+  const instant = at ?? (steps[1] ?? steps[0])?.atMs ?? 0;
+  sheet.querySelector("h1").textContent = film.title;
+  sheet.querySelector("p").innerHTML = steps.filter((step) => step.atMs <= instant).at(-1)?.noteHtml ?? "";
+  sheet.querySelector("div").append(film.svg);
+  film.showMoment(instant);
 }
 
 function showText(sheet, text) {
@@ -43,14 +42,13 @@ function prepare(host, style) {
   root.append(page);
   root.adoptedStyleSheets = [...root.adoptedStyleSheets, style];
   const sheet = page.querySelector(".sheet");
-  const { slug, at } = wanted(host);
-  const isOwn = host.hasAttribute("src") || (!host.hasAttribute("scenario") && inlineText(host).trim() !== "");
-  const name = isOwn ? "" : (host.getAttribute("scenario") ?? "leader-dies");
-  const film = /^[\w-]+$/.test(name) && read(new URL(`./films/${name}.svg`, import.meta.url));
+  const { scenario, animationName, startMs, language } = readPreviewOptions(host);
+  const url = animationUrl(scenario, language);
+  const film = url && PreviewAnimation.parse(read(url));
   if (film) {
-    showFilm(sheet, film, at);
+    showFilm(sheet, film, startMs);
     // With another seed, the run isn't that of the film.
-    if (!slug) sheet.querySelector("div").remove();
+    if (!animationName) sheet.querySelector("div").remove();
   } else showText(sheet, host.hasAttribute("src") ? read(host.getAttribute("src")) : inlineText(host));
   return () => {
     page.remove();

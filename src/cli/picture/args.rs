@@ -50,7 +50,7 @@ pub(crate) struct Args {
     #[arg(long, help_heading = "Images")]
     pub(crate) strip: bool,
     /// Draw a sequence diagram of an election, or of the rounds between --from and --to
-    #[arg(long, help_heading = "Images", conflicts_with_all = ["whole", "strip", "moving", "steps", "for_page"])]
+    #[arg(long, help_heading = "Images", conflicts_with_all = ["whole", "strip", "moving", "steps"])]
     pub(crate) sequence: bool,
     /// Draw an animation
     #[arg(long, help_heading = "Animations and slides")]
@@ -65,9 +65,6 @@ pub(crate) struct Args {
     /// End time [default: when the cluster has settled]
     #[arg(long, value_name = "TIME", value_parser = parse_time, help_heading = "Animations and slides")]
     pub(super) to: Option<Time>,
-    /// Draw the preview that the page plays while it loads
-    #[arg(long, hide = true)]
-    pub(super) for_page: bool,
     /// Only warn about mistakes, because `check` has judged them, with the links that can give a line its effect
     #[arg(long, hide = true)]
     pub(super) checked: bool,
@@ -94,7 +91,7 @@ pub(super) enum PictureKind {
 
 impl Args {
     pub(super) fn kind(&self) -> PictureKind {
-        if self.moving || self.for_page {
+        if self.moving {
             PictureKind::Animation
         } else if self.steps.is_some() {
             PictureKind::Slides
@@ -119,7 +116,6 @@ impl Args {
 
         let kind = self.kind();
         let kind_phrase = match kind {
-            Animation if self.for_page => "with `--for-page`",
             Animation => "with `--moving`",
             Slides => "with `--steps`",
             Sequence => "with `--sequence`",
@@ -144,12 +140,10 @@ impl Args {
         let kind = self.kind();
         // Each row is (option name, whether it was given, whether it applies to this kind of picture).
         let options = [
-            ("--at", self.at.is_some(), !matches!(kind, Slides | Sequence) && !self.for_page),
+            ("--at", self.at.is_some(), !matches!(kind, Slides | Sequence)),
             ("--size", self.size.is_some(), !matches!(kind, Slides | Sequence)),
             ("--width", self.width.is_some(), kind != Slides),
-            ("--theme", self.theme.is_some(), !self.for_page),
             ("--theme auto", self.theme == Some(Theme::Auto), kind == Animation),
-            ("--dark", self.dark, !self.for_page),
             ("--notes", self.notes, matches!(kind, Animation | Slides | Cluster)),
             ("--whole", self.whole, kind == Full),
             ("--strip", self.strip, kind == Timeline),

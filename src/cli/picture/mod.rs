@@ -15,6 +15,7 @@ use crate::progress::Progress;
 use crate::{input, output};
 pub(crate) use args::Args;
 use args::PictureKind;
+pub(crate) use render::FONT_SCALE;
 use render::Renderer;
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
@@ -54,7 +55,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Renders the preview that the site shows for a built-in scenario until the simulator has loaded.
-pub(crate) fn render_preview(scenario: &Scenario, is_animated: bool) -> Result<String> {
-    Renderer::new(scenario, &Args { for_page: is_animated, ..Args::default() }, Lang::En).render()
+/// Renders the image that `monscope picture` draws without options.
+pub(crate) fn render_default_image(scenario: &Scenario) -> Result<String> {
+    Renderer::new(scenario, &Args::default(), Lang::En).render()
 }

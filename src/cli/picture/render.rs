@@ -2,11 +2,9 @@
 
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
-use monscope_core::player::lead_in::LeadIn;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Lang;
 use monscope_view::draw::Picture;
-use monscope_view::draw::animation::ColorSource;
 use monscope_view::export::animation::AnimationOptions;
 use monscope_view::export::animation::slides::SlideDeck;
 use monscope_view::export::image::{ImageOptions, Window};
@@ -22,15 +20,13 @@ use crate::error::{Error, Result};
 use crate::run::simulation::limit_warning;
 
 /// The factor applied to text width estimates, which assume the widest common font.
-const FONT_SCALE: f32 = 0.9;
+pub(crate) const FONT_SCALE: f32 = 0.9;
 const DEFAULT_IMAGE_WIDTH: f32 = 864.0;
 const DEFAULT_IMAGE_HEIGHT: f32 = 564.0;
 /// The minimum image height, in pixels, when the height is derived from `--width`. Keeps the cluster legible.
 const MIN_SCALED_HEIGHT: f32 = 280.0;
 const DEFAULT_ANIMATION_WIDTH: u16 = 680;
 const DEFAULT_SEQUENCE_WIDTH: u16 = 700;
-/// Close to the proportions of the page's stage, so that the monitors move little when the cluster replaces a preview.
-const PREVIEW_SIZE: (u16, u16) = (760, 480);
 
 /// The maximum number of keyframes in an animation. Bounds memory use, because the position of every timer and message
 /// is stored at every step.
@@ -165,12 +161,7 @@ impl<'a> Renderer<'a> {
     }
 
     fn render_animation(&mut self) -> Result<String> {
-        let mut clip = self.requested_clip()?;
-        let lead_in =
-            if self.args.for_page && self.args.from.is_none() { LeadIn::for_scenario(self.scenario) } else { None };
-        if let Some(lead_in) = lead_in {
-            clip.from = clip.from.min(lead_in.start);
-        }
+        let clip = self.requested_clip()?;
         self.warn_about_omitted_start(&clip);
         if self.args.at.is_some_and(|at| at != clip.static_time) {
             self.warnings.push(format!("`--at` is outside the animation; using {} s", clip.static_time));
@@ -178,13 +169,7 @@ impl<'a> Renderer<'a> {
         self.check_keyframe_limit(&clip)?;
 
         let animation = self.record_animation(&clip);
-        let svg = self.animation_to_svg(&animation);
-        let Some(lead_in) = lead_in else { return Ok(svg) };
-
-        // Store the time at which playback opens in the root element's `data-lead-in`, so that the page can start the
-        // preview at that time.
-        let start_ms = lead_in.start.as_micros() / 1_000;
-        Ok(svg.replacen('>', &format!(" data-lead-in=\"{start_ms}\">"), 1))
+        Ok(self.animation_to_svg(&animation))
     }
 
     fn warn_about_omitted_start(&mut self, clip: &AnimationOptions) {
@@ -201,16 +186,13 @@ impl<'a> Renderer<'a> {
 
     fn animation_to_svg(&self, animation: &draw::animation::Animation) -> String {
         let [light_palette, dark_palette] = [false, true].map(theme::palette);
-        let colors = if self.args.for_page {
-            ColorSource::HostPage
-        } else if self.args.is_dark() {
-            ColorSource::Embedded(&dark_palette, None)
+        if self.args.is_dark() {
+            draw::animation::svg(animation, &dark_palette, None)
         } else if self.args.theme == Some(Theme::Light) {
-            ColorSource::Embedded(&light_palette, None)
+            draw::animation::svg(animation, &light_palette, None)
         } else {
-            ColorSource::Embedded(&light_palette, Some(&dark_palette))
-        };
-        draw::animation::svg(animation, colors)
+            draw::animation::svg(animation, &light_palette, Some(&dark_palette))
+        }
     }
 
     fn record_animation(&mut self, clip: &AnimationOptions) -> draw::animation::Animation {
@@ -252,9 +234,7 @@ impl<'a> Renderer<'a> {
     }
 
     fn clip_options(&self, from: Time, to: Time, fallback_frame_time: Time) -> AnimationOptions {
-        let Args { notes, for_page, .. } = *self.args;
-        let default_size = if for_page { Some(PREVIEW_SIZE) } else { None };
-        let (width, height) = match (self.args.width, self.args.size.or(default_size)) {
+        let (width, height) = match (self.args.width, self.args.size) {
             (Some(width), _) => (width, None),
             (None, Some((width, height))) => (width, Some(height.into())),
             (None, None) => (DEFAULT_ANIMATION_WIDTH, None),
@@ -264,8 +244,8 @@ impl<'a> Renderer<'a> {
             from,
             to,
             static_time: fallback_frame_time,
-            notes,
-            uses_page_speed: for_page,
+            notes: self.args.notes,
+            uses_page_speed: false,
             width: width.into(),
             height,
             text_scale: FONT_SCALE,

@@ -1,31 +1,44 @@
-//! The site's generated files: an animation, an image and the text of each built-in scenario.
+//! The site's generated files: the previews, and an image and the text of each built-in scenario.
 
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{panic, thread};
 
 use monscope_core::scenario::gallery::{Entry, GALLERY};
+use monscope_core::text::Lang;
+use monscope_view::export::animation::preview::{self, Screen};
 
 use crate::error::Result;
+use crate::picture::FONT_SCALE;
 use crate::progress::Progress;
 use crate::{output, picture};
 
 /// A file that is generated from a built-in scenario.
 #[derive(Clone, Copy)]
 pub(super) enum Preview {
-    Animation(&'static Entry),
+    Animation(&'static Entry, Lang),
+    FirstScreen(Screen, Lang),
     Image(&'static Entry),
     Text(&'static Entry),
 }
 
 impl Preview {
     pub(crate) fn all() -> impl Iterator<Item = Self> {
-        [Self::Animation, Self::Image, Self::Text].into_iter().flat_map(|constructor| GALLERY.iter().map(constructor))
+        let mut previews = Vec::new();
+        for &lang in Lang::ALL {
+            previews.extend(GALLERY.iter().map(|entry| Self::Animation(entry, lang)));
+            previews.extend([Screen::Wide, Screen::Narrow].map(|screen| Self::FirstScreen(screen, lang)));
+        }
+        previews.extend(GALLERY.iter().map(Self::Image));
+        previews.extend(GALLERY.iter().map(Self::Text));
+        previews.into_iter()
     }
 
     pub(crate) fn path(self) -> String {
         match self {
-            Self::Animation(entry) => format!("films/{}.svg", entry.slug),
+            Self::Animation(entry, lang) => animation_path(entry.slug, lang),
+            Self::FirstScreen(Screen::Wide, lang) => animation_path("first-screen", lang),
+            Self::FirstScreen(Screen::Narrow, lang) => animation_path("first-screen-narrow", lang),
             Self::Image(entry) => format!("stills/{}.svg", entry.slug),
             Self::Text(entry) => format!("stills/{}.txt", entry.slug),
         }
@@ -33,11 +46,17 @@ impl Preview {
 
     pub(crate) fn render(self) -> Result<String> {
         match self {
-            Self::Animation(entry) => picture::render_preview(&entry.scenario(), true),
-            Self::Image(entry) => picture::render_preview(&entry.scenario(), false),
+            Self::Animation(entry, lang) => Ok(preview::of_scenario(&entry.scenario(), FONT_SCALE, lang)),
+            Self::FirstScreen(screen, lang) => Ok(preview::of_first_screen(screen, FONT_SCALE, lang)),
+            Self::Image(entry) => picture::render_default_image(&entry.scenario()),
             Self::Text(entry) => Ok(entry.text.to_owned()),
         }
     }
+}
+
+/// Must match `animationUrl` in `www/element/preview-animation.js`.
+fn animation_path(name: &str, lang: Lang) -> String {
+    format!("films/{name}.{}.svg", lang.code())
 }
 
 /// Writes every preview into a site that is being built.

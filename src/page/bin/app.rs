@@ -3,7 +3,7 @@
 //! These functions are exported here instead of from the library. Every binary includes all of the library's
 //! wasm exports, so exporting them there would link the whole application into `<mon-figure>`.
 
-use monscope_page::{LoaderServices, Mounted, Run};
+use monscope_page::{LoaderServices, Mounted, PreviewPosition, Run};
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, ShadowRoot};
 
@@ -13,9 +13,9 @@ pub fn mount(
     root: &ShadowRoot,
     text: &str,
     services: LoaderServices,
-    preview_time_ms: Option<f64>,
+    preview: Option<PreviewPosition>,
 ) -> Result<Mounted, JsValue> {
-    monscope_page::mount(host, root, text, services, preview_time_ms)
+    monscope_page::mount(host, root, text, services, preview)
 }
 
 #[wasm_bindgen(js_name = createRun)]

@@ -12,6 +12,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, ShadowRoot};
 
 use super::attributes::resolve_language;
+use super::preview::PreviewPosition;
 use super::startup::Page;
 use crate::browser::{address, from_js, scripts, to_js};
 use crate::phrase;
@@ -29,14 +30,14 @@ pub struct Mounted {
 
 /// Starts the page in `root`, the shadow root of `host`.
 ///
-/// `document` is the scenario's text, or empty. `services` holds the helper functions of the JavaScript loader. If
-/// a preview animation played during loading, `preview_ms` is the time it reached, and the run continues from there.
+/// `document` is the scenario's text, or empty. `services` holds the helper functions of the JavaScript loader. If a
+/// `preview` has moved during loading, the run continues from there.
 pub fn mount(
     host: HtmlElement,
     root: &ShadowRoot,
     document: &str,
     services: scripts::LoaderServices,
-    preview_ms: Option<f64>,
+    preview: Option<PreviewPosition>,
 ) -> Result<Mounted, JsValue> {
     scripts::set_services(services);
     let lang = resolve_language(&host);
@@ -46,7 +47,7 @@ pub fn mount(
     container.set_class_name("page");
     root.append_child(&container)?;
 
-    match Page::mount(host, &container, document, preview_ms, lang) {
+    match Page::mount(host, &container, document, preview, lang) {
         Ok(page) => Ok(Mounted { container, page, update: Page::update }),
         Err(problem) => {
             container.remove();

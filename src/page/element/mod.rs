@@ -6,5 +6,6 @@ pub(crate) mod exports;
 pub(crate) mod figure;
 pub(crate) mod initial_run;
 mod input;
+pub(crate) mod preview;
 mod root;
 pub(crate) mod startup;

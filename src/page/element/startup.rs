@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use monscope_core::lesson;
 use monscope_core::mon::Time;
-use monscope_core::player::api::calls::{Call, Problem};
+use monscope_core::player::api::calls::Problem;
 use monscope_core::scenario::links::share_link::read_valid_lines;
 use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::scenario::{Scenario, gallery};
@@ -23,6 +23,7 @@ use yew::html;
 use super::attributes::ElementConfig;
 use super::events::ElementEvents;
 use super::initial_run::{continue_history, open_run, restore_after_reload, restore_run};
+use super::preview::PreviewPosition;
 use super::root::Root;
 use crate::app::{App, InitialState};
 use crate::browser::{Handover, StorageHandle, prefers_reduced_motion};
@@ -46,12 +47,12 @@ pub(crate) struct Page {
 
 impl Page {
     /// Renders the page into `container`. For `document`, see [`ElementConfig::read`]. The run continues from
-    /// `preview_ms`, the time that the preview animation has reached.
+    /// where its `preview` is.
     pub(crate) fn mount(
         host: HtmlElement,
         container: &HtmlElement,
         document: &str,
-        preview_ms: Option<f64>,
+        preview: Option<PreviewPosition>,
         lang: Lang,
     ) -> Result<Self, Problem> {
         // A saved run overrides options in `config`. Later updates are compared with `requested_config`.
@@ -73,7 +74,7 @@ impl Page {
             ui.first_screen = FirstScreen::Reduced;
         }
 
-        let (run, should_play) = if let Some(saved_page) = changed_page {
+        let (run, mut should_play) = if let Some(saved_page) = changed_page {
             restore_run(saved_page, &mut ui)
         } else {
             let (scenario, default_start) =
@@ -96,10 +97,11 @@ impl Page {
 
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.report_errors(&config.errors);
-        if let Some(preview_ms) = preview_ms
+        if let Some(preview) = preview
             && saved_page.is_none()
         {
-            catch_up_with_preview(&run, preview_ms);
+            preview.move_run(&run);
+            should_play = preview.is_playing();
         }
 
         continue_history(&run, &config, &mut ui);
@@ -291,13 +293,6 @@ fn prepend_errors(errors: &[DocError], ui: &mut UiState) {
         notice.lines.extend(earlier_notice.lines);
     }
     ui.notice = Some(notice);
-}
-
-/// Advances to the time of the preview animation by simulating rather than seeking, so that listeners receive every
-/// event.
-fn catch_up_with_preview(run: &RunHandle, preview_ms: f64) {
-    // Ignore the error for a time that has already passed.
-    let _ = run.handle_call(Call::RunUntil(Time::from_ms(preview_ms as u64)));
 }
 
 /// Returns the run from a previous visit, which only the front page offers to resume.

@@ -6,6 +6,7 @@ use monscope_view::panels::inspect::ceph_output::Command;
 use monscope_view::panels::inspect::{
     Belief, Countdown, FieldRow, FieldSnapshot, Inspect, MessageRow, first, inspect, latest,
 };
+use monscope_view::stage::narration;
 use yew::prelude::*;
 
 use super::PanelEntry;
@@ -91,7 +92,7 @@ fn InspectView() -> Html {
 
 /// Renders a small version of the monitor's symbol on the stage.
 fn monitor_icon(view: &Inspect) -> Html {
-    let state_class = svg::state_class(view.state);
+    let state_class = narration::state_class(view.state);
     let remaining_permille = view.timers.iter().find_map(|timer| timer.remaining);
     html! {
         <svg class={classes!("mon", state_class)} width="56" height="56" viewBox="-28 -28 56 56"

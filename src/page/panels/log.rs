@@ -7,6 +7,7 @@ use monscope_core::player::Player;
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Phrase};
 use monscope_view::panels::log::{Filter, Kinds, Log, LogLine, LogRow, line};
+use monscope_view::stage::narration;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -431,7 +432,7 @@ fn on_filter_select(filter: &UseStateHandle<Filter>, change: fn(&mut Filter, usi
 }
 
 fn log_row(index: usize, line: &LogLine, is_selected: bool, extra_classes: Classes) -> Html {
-    let dot_class = line.mon.as_ref().and_then(|(_, state)| state.map(svg::state_class));
+    let dot_class = line.mon.as_ref().and_then(|(_, state)| state.map(narration::state_class));
     let user_class = line.is_action.then_some("user");
     let selected_class = is_selected.then_some("sel");
 

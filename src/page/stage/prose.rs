@@ -3,13 +3,12 @@
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
 use monscope_core::text::glossary::Term;
-use monscope_view::stage::narration::icon_state;
+use monscope_view::stage::narration::{icon_state, state_class};
 use monscope_view::stage::scene::Scene;
 use monscope_view::wording::note::{Piece, pieces};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::svg::state_class;
 use crate::browser::host::scroll_into_view;
 use crate::browser::use_element;
 use crate::phrase;

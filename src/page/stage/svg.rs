@@ -1,6 +1,5 @@
 //! Renders styled text, message icons, and the icons for observed, inferred and unknown facts as yew nodes.
 
-use monscope_core::mon::State;
 use monscope_core::text::{Line, Role, Run};
 use monscope_view::draw::glyph::{Glyph, Paint};
 use monscope_view::panels::why::Head;
@@ -43,18 +42,6 @@ pub(crate) fn headline(heading: &Head) -> Html {
             }
             { &heading.after }
         </>
-    }
-}
-
-/// Returns the CSS class with the colors of a monitor state.
-pub(crate) const fn state_class(state: State) -> &'static str {
-    match state {
-        State::Down => "st-down",
-        State::Probing => "st-probing",
-        State::Synchronizing => "st-sync",
-        State::Electing => "st-electing",
-        State::Leader => "st-leader",
-        State::Peon => "st-peon",
     }
 }
 

@@ -7,7 +7,7 @@ use monscope_core::mon::Time;
 use monscope_core::scenario::{self, Scenario};
 use monscope_core::text::Lang;
 use monscope_view::draw::Palette;
-use monscope_view::draw::animation::{ColorSource, svg};
+use monscope_view::draw::animation::svg;
 use monscope_view::draw::canvas::Commands;
 use monscope_view::export::animation::slides::SlideDeck;
 use monscope_view::export::animation::{AnimationOptions, busiest, omitted_fault_time, record_animation, whole_story};
@@ -67,7 +67,7 @@ pub(crate) fn render_animation(
     let light_palette = Palette { colors: light_colors, font: drawing.font.clone() };
     let dark_palette = Palette { colors: dark_colors, font: drawing.font.clone() };
     let animation = record_animation(&scenario, &export_options);
-    Ok(svg(&animation, ColorSource::Embedded(&light_palette, Some(&dark_palette))).into_bytes())
+    Ok(svg(&animation, &light_palette, Some(&dark_palette)).into_bytes())
 }
 
 /// Renders a ZIP file with one PNG for each step of the run.

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::svg::{SvgWriter, number, tenths};
+use super::svg::{SvgWriter, number, page_color, tenths};
 use super::{Form, HUES, Palette, Point, Shape};
 
 /// Linearly interpolated keyframes, with times in milliseconds. Two keyframes at the same time make a jump.
@@ -128,48 +128,34 @@ pub struct Animation {
     pub static_shapes: Vec<Shape>,
     /// Maps animation time to simulated time, both in milliseconds.
     pub clock: Track,
-    /// The scenario's notes, each with its simulated time in milliseconds.
-    pub(crate) notes: Vec<(u64, String)>,
-    /// The centers of the monitors at the start of the animation.
-    pub(crate) monitor_centers: Vec<Point>,
 }
 
-/// The source of an animation's colors.
-#[derive(Clone, Copy, Debug)]
-pub enum ColorSource<'a> {
-    /// An embedded palette, with an optional one for dark mode.
-    Embedded(&'a Palette, Option<&'a Palette>),
-    /// The custom properties of the surrounding page.
-    HostPage,
-}
-
-/// Renders an animation as a standalone SVG file, or as an element for a page.
-pub fn svg(animation: &Animation, colors: ColorSource<'_>) -> String {
-    let resolve_color = |color_name: &str| match colors {
-        ColorSource::Embedded(palette, _) => color_value(palette, color_name),
-        ColorSource::HostPage => ["var(--", color_name, ")"].concat(),
-    };
+/// Renders an animation as a standalone SVG file, which loops. With `dark_palette`, it follows the viewer's theme.
+pub fn svg(animation: &Animation, palette: &Palette, dark_palette: Option<&Palette>) -> String {
+    let resolve_color = |color_name: &str| color_value(palette, color_name);
     let mut svg =
         SvgWriter { out: String::from("<svg xmlns=\"http://www.w3.org/2000/svg\""), resolve_color: &resolve_color };
-    let groups: Vec<&[AnimatedElement]> = animation.elements.chunk_by(AnimatedElement::shares_visibility).collect();
+    let groups = visibility_groups(animation);
+    let fallback_image = fallback_items(&animation.static_shapes, &groups);
+    let style_offset = write_file_header(&mut svg, animation, palette, &fallback_image);
 
-    match colors {
-        ColorSource::Embedded(palette, dark_palette) => {
-            let fallback_image = fallback_items(&animation.static_shapes, &groups);
-            let style_offset = write_file_header(&mut svg, animation, palette, &fallback_image);
-            let mut out =
-                AnimationWriter::new(svg, animation.length, LOOP_START).finish(animation, &groups, &fallback_image);
-            if let Some(dark_palette) = dark_palette {
-                let rules = dark_mode_css(palette, dark_palette, &out);
-                out.insert_str(style_offset, &rules);
-            }
-            out
-        }
-        ColorSource::HostPage => {
-            write_page_header(&mut svg, animation);
-            AnimationWriter::new(svg, animation.length, PLAY_ONCE).finish(animation, &groups, &[])
-        }
+    let mut out = AnimationWriter::new(svg, animation.length, LOOP_START).finish(animation, &groups, &fallback_image);
+    out.push_str("</g></g></svg>");
+    if let Some(dark_palette) = dark_palette {
+        let rules = dark_mode_css(palette, dark_palette, &out);
+        out.insert_str(style_offset, &rules);
     }
+    out
+}
+
+/// Renders an animation's elements without a root. They play once, in the colors that the page's style sheet defines.
+pub(crate) fn inline_elements(animation: &Animation) -> String {
+    let svg = SvgWriter { out: String::new(), resolve_color: &page_color };
+    AnimationWriter::new(svg, animation.length, PLAY_ONCE).finish(animation, &visibility_groups(animation), &[])
+}
+
+fn visibility_groups(animation: &Animation) -> Vec<&[AnimatedElement]> {
+    animation.elements.chunk_by(AnimatedElement::shares_visibility).collect()
 }
 
 /// Writes the start of a standalone file, and opens the two groups that contain the animation. Returns the offset in
@@ -182,7 +168,7 @@ fn write_file_header(
 ) -> usize {
     let (width, height) = animation.size;
     svg.write_number_attrs(&[("width", width), ("height", height)]);
-    write_view_box(svg, animation.size);
+    svg.write_attr("viewBox", &["0 0", &tenths(width), &tenths(height)].join(" "));
     svg.write_attr("font-family", &palette.font);
     svg.out.push_str("><title>");
     svg.write_escaped(&animation.title);
@@ -207,39 +193,6 @@ fn write_file_header(
     svg.out.push_str("<use href=\"#still\"><set attributeName=\"display\" to=\"none\"/></use>");
     svg.out.push_str("<g display=\"none\"><set attributeName=\"display\" to=\"inline\"/>");
     style_offset
-}
-
-/// Writes the start of an element for a page, with the data that the page reads, and opens two groups as a file does.
-fn write_page_header(svg: &mut SvgWriter<'_>, animation: &Animation) {
-    write_view_box(svg, animation.size);
-    let clock_entries =
-        animation.clock.0.iter().map(|(screen_ms, [simulated_ms, _])| {
-            [&screen_ms.to_string(), " ", &format_integer(*simulated_ms)].concat()
-        });
-    svg.write_attr("data-clock", &clock_entries.collect::<Vec<_>>().join(","));
-    svg.out.push_str("><title>");
-    svg.write_escaped(&animation.title);
-    svg.out.push_str("</title>");
-
-    for (simulated_ms, note) in &animation.notes {
-        svg.out.push_str("<desc");
-        svg.write_attr("data-at", &simulated_ms.to_string());
-        svg.out.push('>');
-        svg.write_escaped(note);
-        svg.out.push_str("</desc>");
-    }
-
-    // Invisible markers that let the page locate the monitors.
-    for (x, y) in &animation.monitor_centers {
-        svg.out.push_str("<circle data-disc=\"\" fill=\"none\" r=\"1\"");
-        svg.write_number_attrs(&[("cx", *x), ("cy", *y)]);
-        svg.out.push_str("/>");
-    }
-    svg.out.push_str("<g><g>");
-}
-
-fn write_view_box(svg: &mut SvgWriter<'_>, (width, height): Point) {
-    svg.write_attr("viewBox", &["0 0", &tenths(width), &tenths(height)].join(" "));
 }
 
 /// The prefix that makes a `begin` time relative to the start of the loop, which is the animation with the id `f`.
@@ -337,7 +290,7 @@ impl<'a> AnimationWriter<'a> {
         Self { svg, duration_ms, begin_prefix, sprites: Vec::new(), written_motions: BTreeSet::new() }
     }
 
-    /// Writes everything that follows the header, and returns the complete SVG.
+    /// Writes the elements, and returns all of the markup so far.
     fn finish(
         mut self,
         animation: &'a Animation,
@@ -357,7 +310,6 @@ impl<'a> AnimationWriter<'a> {
                 |item: &FallbackItem<'_>| matches!(item, FallbackItem::Group(group) if *group == index);
             self.write_elements(elements, fallback_image.iter().position(refers_to_group));
         }
-        self.svg.out.push_str("</g></g></svg>");
         self.svg.out
     }
 

@@ -47,9 +47,13 @@ pub fn file(shapes: &[Shape], (width, height): (f32, f32), title: &str, palette:
 
 /// Renders a shape as one element, for a page whose style sheet defines the colors.
 pub fn element(shape: &Shape) -> String {
-    let mut svg = SvgWriter { out: String::new(), resolve_color: &|color_name| ["var(--", color_name, ")"].concat() };
+    let mut svg = SvgWriter { out: String::new(), resolve_color: &page_color };
     svg.write_shape(shape);
     svg.out
+}
+
+pub(super) fn page_color(color_name: &str) -> String {
+    ["var(--", color_name, ")"].concat()
 }
 
 /// Whether an element has its own fill and stroke attributes, or inherits those of its group.

@@ -39,6 +39,18 @@ pub fn icon_state(mon: MonId, scene: &Scene, compared_scene: Option<&Scene>) -> 
     if is_ambiguous { None } else { mon.state }
 }
 
+/// Returns the CSS class with the colors of a monitor state.
+pub const fn state_class(state: State) -> &'static str {
+    match state {
+        State::Down => "st-down",
+        State::Probing => "st-probing",
+        State::Synchronizing => "st-sync",
+        State::Electing => "st-electing",
+        State::Leader => "st-leader",
+        State::Peon => "st-peon",
+    }
+}
+
 /// Describes the action that solved the current task, and how long it took. The text stays valid as the run continues.
 pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String> {
     let solution = lesson.solution()?;

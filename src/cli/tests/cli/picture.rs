@@ -2,12 +2,14 @@
 
 use std::{fs, io};
 
+use monscope_core::text::Lang;
+
 use crate::{capture, monscope, run, run_with_stdin, stdout_of};
 
 #[test]
 fn every_option_changes_the_result_or_gets_a_warning() -> io::Result<()> {
     let options = "--at 9s,--size 500x400,--width 500,--theme dark,--dark,--notes,--whole,--strip,--from 2s,--to 2s";
-    for mode_args in ["", " --whole", " --strip", " --moving", " --for-page", " --steps slides"] {
+    for mode_args in ["", " --whole", " --strip", " --moving", " --steps slides"] {
         let draw = |option: &str| -> io::Result<_> {
             let folder = tempfile::tempdir()?;
             let scenario = "monitors 3\nnote 1s \"One\"\nat 3s kill 0\nnote 3s \"Two\"";
@@ -100,9 +102,12 @@ fn previews_are_written_without_the_page() -> io::Result<()> {
     assert_eq!(capture(monscope("finish-site").arg(folder.path()).env("MONSCOPE_FIXTURE", "no-page")).status, 0);
     let count_files = |name| fs::read_dir(folder.path().join(name)).map(Iterator::count);
     let scenario_count = stdout_of("list").lines().count();
-    assert_eq!((count_files("films")?, count_files("stills")?), (scenario_count, 2 * scenario_count));
-    let preview = fs::read_to_string(folder.path().join("films/cold-start.svg"))?;
-    assert_eq!(preview + "\n", stdout_of("picture cold-start --for-page"));
+    // The first screen has two sizes.
+    assert_eq!(count_files("films")?, (scenario_count + 2) * Lang::ALL.len());
+    assert_eq!(count_files("stills")?, 2 * scenario_count);
+    let image = fs::read_to_string(folder.path().join("stills/cold-start.svg"))?;
+    assert_eq!(image + "\n", stdout_of("picture cold-start"));
+    assert!(fs::read_to_string(folder.path().join("films/first-screen.zh.svg"))?.contains("选举"));
     Ok(())
 }
 
@@ -115,7 +120,7 @@ fn characters_that_xml_forbids_are_never_written() -> io::Result<()> {
     });
     let folder = tempfile::tempdir()?;
     fs::write(folder.path().join("in.json"), scenario.to_string())?;
-    for mode_args in ["--notes", "--whole", "--strip", "--moving --notes", "--for-page", "--steps slides"] {
+    for mode_args in ["--notes", "--whole", "--strip", "--moving --notes", "--steps slides"] {
         let output = capture(monscope(&format!("picture in.json {mode_args}")).current_dir(&folder));
         let svg = fs::read_to_string(folder.path().join("slides/01.svg")).unwrap_or(output.stdout);
         assert!(svg.starts_with("<svg") && !svg.contains(is_forbidden), "{mode_args}: {}", output.stderr);

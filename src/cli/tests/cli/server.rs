@@ -58,8 +58,8 @@ fn the_site_is_at_the_root() {
     let server = ServerProcess::start(&["cold-start", "--lang", "zh"]);
     assert_eq!(server.url_suffix, "?scenario=cold-start&lang=zh");
     assert_eq!(server.get("/?scenario=cold-start").as_deref(), Ok("<mon-scope>"));
-    assert!(server.get("/films/cold-start.svg").is_ok_and(|body| body.starts_with("<svg")));
-    assert_eq!(server.get("/films/cold%2Dstart%2esvg"), server.get("/films/cold-start.svg"));
+    assert!(server.get("/films/cold-start.en.svg").is_ok_and(|body| body.starts_with("<svg")));
+    assert_eq!(server.get("/films/cold%2Dstart.en%2esvg"), server.get("/films/cold-start.en.svg"));
     assert_eq!(server.get("/films/unknown.svg"), Err(404));
     let (_, headers, body) = server.request("HEAD", "/page.wasm", "localhost");
     assert!(headers.contains("content-type: application/wasm") && body.is_empty(), "{headers}");

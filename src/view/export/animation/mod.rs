@@ -6,6 +6,7 @@ mod moment;
 mod pace;
 mod pings;
 mod playback;
+pub mod preview;
 mod recorder;
 mod runs;
 pub mod slides;
@@ -23,7 +24,7 @@ use crate::wording::note::reading_ms;
 pub use moment::busiest;
 use pace::PlaybackTiming;
 use pings::advance_to_next_frame;
-use recorder::Recorder;
+use recorder::{Headline, Recorder};
 use runs::{Runs, SimulatedSecondRun, simulated_second_run};
 
 /// The time range and options of an animation.
@@ -155,12 +156,18 @@ fn end_after(scenario: &Scenario, at: Time) -> Time {
 
 /// Plays the scenario and records it.
 pub fn record_animation(scenario: &Scenario, options: &AnimationOptions) -> Animation {
+    let (recorder, step_times_ms) = record(scenario, options, Headline::Drawn);
+    recorder.finish(&step_times_ms)
+}
+
+/// Returns the recorded frames, and the playback time at which each starts.
+fn record<'a>(scenario: &Scenario, options: &'a AnimationOptions, headline: Headline) -> (Recorder<'a>, Vec<u32>) {
     let mut runs = if options.uses_page_speed {
         Runs::first_only(scenario, options.from)
     } else {
         Runs::new(scenario, options.from)
     };
-    let mut recorder = Recorder::new(&runs, options);
+    let mut recorder = Recorder::new(&runs, options, headline);
     let mut timing = PlaybackTiming::default();
 
     recorder.record(&mut runs);
@@ -185,5 +192,5 @@ pub fn record_animation(scenario: &Scenario, options: &AnimationOptions) -> Anim
     }
 
     let shorten_waits = !options.uses_page_speed;
-    recorder.finish(&timing.step_times_ms(shorten_waits))
+    (recorder, timing.step_times_ms(shorten_waits))
 }

@@ -31,18 +31,24 @@ pub(super) fn consecutive_runs<T>(samples: &[(usize, T)]) -> impl Iterator<Item 
     samples.chunk_by(|(previous_step, _), (next_step, _)| *next_step <= previous_step + 1)
 }
 
+const fn round_to_tick(ms: u32) -> u32 {
+    (ms + TICK_MS / 2) / TICK_MS * TICK_MS
+}
+
 /// The simulated time and the playback time of each step.
 #[derive(Clone, Copy)]
 pub(super) struct Playback<'a> {
     simulated_times: &'a [Time],
     step_times_ms: &'a [u32],
+    /// The steps at which the page may pause the animation, in ascending order.
+    pause_steps: &'a [usize],
     pub(crate) duration_ms: u32,
 }
 
 impl<'a> Playback<'a> {
-    pub(crate) fn new(simulated_times: &'a [Time], step_times_ms: &'a [u32]) -> Self {
+    pub(crate) fn new(simulated_times: &'a [Time], step_times_ms: &'a [u32], pause_steps: &'a [usize]) -> Self {
         let last_step_ms = step_times_ms.last().copied().unwrap_or_default();
-        Self { simulated_times, step_times_ms, duration_ms: last_step_ms + FINAL_PAUSE_MS }
+        Self { simulated_times, step_times_ms, pause_steps, duration_ms: last_step_ms + FINAL_PAUSE_MS }
     }
 
     /// Returns the playback time at which a step starts, or the end of the animation if there is no such step.
@@ -53,7 +59,14 @@ impl<'a> Playback<'a> {
     /// Rounds a step's time to [`TICK_MS`]. This drops states that are too brief to read, which keeps the file small.
     fn rounded_step_ms(self, step: usize) -> u32 {
         let ms = self.step_ms(step);
-        if ms < self.duration_ms { (ms + TICK_MS / 2) / TICK_MS * TICK_MS } else { self.duration_ms }
+        if ms >= self.duration_ms {
+            return self.duration_ms;
+        }
+
+        // A pause must not show a change that comes after it.
+        let previous_pause = self.pause_steps.iter().rfind(|pause_step| **pause_step < step);
+        let earliest_ms = previous_pause.map_or(0, |pause_step| round_to_tick(self.step_ms(*pause_step)) + TICK_MS);
+        round_to_tick(ms).max(earliest_ms)
     }
 
     /// Returns the playback time of a simulated time after the first step, interpolated between the steps around it.
@@ -64,6 +77,13 @@ impl<'a> Playback<'a> {
         let from_ms = self.step_ms(next - 1);
         let step_length_ms = u64::from(self.step_ms(next) - from_ms);
         from_ms + (step_length_ms * at.since(from).as_micros() / to.since(from).as_micros()) as u32
+    }
+
+    /// Returns the playback time at which to pause, so that the stationary shapes show the run as it is at `at`.
+    pub(super) fn pause_ms(self, at: Time) -> u32 {
+        let Some(step) = self.simulated_times.iter().rposition(|step_time| *step_time <= at) else { return 0 };
+        let exact_ms = if self.simulated_times[step] == at { self.step_ms(step) } else { self.playback_ms(at) };
+        exact_ms.max(self.rounded_step_ms(step))
     }
 
     /// Returns the playback times of the first and the last sample. There must be at least one.

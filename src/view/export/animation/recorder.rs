@@ -10,6 +10,7 @@ use super::stage_recorder::{Heading, MARGIN, StageRecorder};
 use crate::draw::animation::{AnimatedElement, Animation, Track};
 use crate::draw::text_width::{truncated, wrapped};
 use crate::draw::{Picture, Point, Shape, TextStyle};
+use crate::stage::layout::Layout;
 use crate::wording::caption::title;
 use crate::wording::comparison::labels;
 use crate::wording::note;
@@ -19,13 +20,22 @@ const NOTE_FONT: TextStyle = TextStyle::new("ink", 16.0);
 const NOTE_LINE_HEIGHT: f32 = 23.0;
 const PROGRESS_BAR_HEIGHT: f32 = 3.0;
 
+/// Where the headline of a run that is shown alone goes.
+#[derive(Clone, Copy)]
+pub(super) enum Headline {
+    Drawn,
+    /// The page shows it as HTML, as it does during a story.
+    LeftToPage,
+}
+
 pub(super) struct Recorder<'a> {
     options: &'a AnimationOptions,
     title: String,
-    notes: Vec<(u64, String)>,
     stage_height: f32,
     height: f32,
     step_times: Vec<Time>,
+    /// The steps of a preview that have a note.
+    pause_steps: Vec<usize>,
     /// The cluster view of a run that is shown alone.
     full_stage: StageRecorder<'a>,
     /// The cluster views of a comparison, side by side.
@@ -38,20 +48,25 @@ pub(super) struct Recorder<'a> {
 type View = (Snapshot, Vec<Shape>);
 
 impl<'a> Recorder<'a> {
-    pub(crate) fn new(runs: &Runs, options: &'a AnimationOptions) -> Self {
+    pub(crate) fn new(runs: &Runs, options: &'a AnimationOptions, headline: Headline) -> Self {
         let scenario = runs.player().scenario();
         let timed_notes =
             scenario.notes.iter().enumerate().map(|(index, note)| (note.at, scenario.note_in(index, options.lang)));
-        let shown_notes = timed_notes.clone().filter(|(at, _)| *at <= options.to).map(|(_, text)| text);
+        let shown_notes = timed_notes.filter(|(at, _)| *at <= options.to).map(|(_, text)| text);
         // A generated caption rarely needs one more line than this, which then fits in the margin.
         let min_line_count = if runs.is_comparing() { 3 } else { 1 };
         let notes_height = if options.notes { notes_height(shown_notes, min_line_count, options) } else { 0.0 };
+        let bar_height = if options.uses_page_speed { 0.0 } else { PROGRESS_BAR_HEIGHT };
         let stage_height = match options.height {
-            Some(total_height) => (total_height - notes_height - PROGRESS_BAR_HEIGHT).max(240.0),
+            Some(total_height) => (total_height - notes_height - bar_height).max(240.0),
             None => (options.width * 0.6).clamp(240.0, 480.0),
         };
 
         let prefix = simulated_caption_prefix(scenario, options.lang).map(Line::plain).unwrap_or_default();
+        let heading = match headline {
+            Headline::Drawn => Heading::Prefix(prefix),
+            Headline::LeftToPage => Heading::LeftToPage,
+        };
         let half_width = options.width / 2.0;
         let half_stage = |label: String, left| {
             StageRecorder::new(options, Heading::RunLabel(Line::plain(label)), left, (half_width, stage_height))
@@ -61,11 +76,11 @@ impl<'a> Recorder<'a> {
         Self {
             options,
             title: title(scenario, options.lang).to_owned(),
-            notes: timed_notes.map(|(at, text)| (at.as_micros() / 1_000, text.to_owned())).collect(),
             stage_height,
-            height: stage_height + notes_height + PROGRESS_BAR_HEIGHT,
+            height: stage_height + notes_height + bar_height,
             step_times: Vec::new(),
-            full_stage: StageRecorder::new(options, Heading::Prefix(prefix), 0.0, (options.width, stage_height)),
+            pause_steps: Vec::new(),
+            full_stage: StageRecorder::new(options, heading, 0.0, (options.width, stage_height)),
             half_stages: [half_stage(first_label, 0.0), half_stage(second_label, half_width)],
             fallback_image: None,
         }
@@ -76,6 +91,9 @@ impl<'a> Recorder<'a> {
         let step = self.step_times.len();
         let now = runs.player().now();
         self.step_times.push(now);
+        if self.options.uses_page_speed && runs.player().note().is_some_and(|note| note.at == now) {
+            self.pause_steps.push(step);
+        }
 
         let views = self.views(runs);
         if self.fallback_image.is_none() && now >= self.options.static_time {
@@ -148,10 +166,18 @@ impl<'a> Recorder<'a> {
         lines.into_iter().zip(1..).map(|(line, row)| Shape::text(line, (MARGIN, baseline_y(row)), NOTE_FONT)).collect()
     }
 
+    /// Returns each arrangement of the monitors in a run that is shown alone, with the step at which it begins.
+    pub(super) fn layouts(&self) -> &[(usize, Layout)] {
+        &self.full_stage.layouts
+    }
+
+    pub(super) fn playback<'p>(&'p self, step_times_ms: &'p [u32]) -> Playback<'p> {
+        Playback::new(&self.step_times, step_times_ms, &self.pause_steps)
+    }
+
     /// Builds the animation. `step_times_ms` gives the playback time at which each step starts.
     pub(crate) fn finish(self, step_times_ms: &[u32]) -> Animation {
-        let playback = Playback::new(&self.step_times, step_times_ms);
-        let monitor_centers = self.full_stage.monitor_centers.clone();
+        let playback = Playback::new(&self.step_times, step_times_ms, &self.pause_steps);
         let stages = self.half_stages.into_iter().chain([self.full_stage]);
         let mut elements: Vec<_> = stages.flat_map(|stage| stage.finish(playback)).collect();
 
@@ -166,8 +192,6 @@ impl<'a> Recorder<'a> {
             title: self.title,
             length: playback.duration_ms,
             static_shapes: self.fallback_image.unwrap_or_default(),
-            notes: self.notes,
-            monitor_centers,
             clock: playback.clock_track(),
             elements,
         }

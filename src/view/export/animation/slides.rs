@@ -6,7 +6,7 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::syntax::format_duration;
 use monscope_core::text::LocalizedText;
 
-use super::recorder::Recorder;
+use super::recorder::{Headline, Recorder};
 use super::runs::{Runs, SimulatedSecondRun, simulated_second_run};
 use super::{AnimationOptions, end_after, whole_story};
 use crate::draw::Picture;
@@ -99,7 +99,7 @@ fn render_slides(scenario: &Scenario, slide_times: Vec<Time>, options: &Animatio
     let (width, height) = SLIDE_SIZE;
     let options = AnimationOptions { notes: true, width, height: Some(height), ..*options };
     let mut runs = Runs::new(scenario, Time::ZERO);
-    let recorder = Recorder::new(&runs, &options);
+    let recorder = Recorder::new(&runs, &options, Headline::Drawn);
 
     let mut slides = Vec::new();
     for at in slide_times {

@@ -15,11 +15,11 @@ use super::runs::Snapshot;
 use crate::draw::animation::{AnimatedElement, Track};
 use crate::draw::text_width::fitted_text;
 use crate::draw::{Form, Pen, Point, Shape, TextStyle, glyph};
-use crate::export::image::{HEADLINE_STYLE, rules_notice, text_bounds};
+use crate::export::image::{HEADLINE_STYLE, overlay_of_story, rules_notice, text_bounds};
 use crate::stage::display::StagePicture;
 use crate::stage::emphasis::Emphasis;
 use crate::stage::in_motion::{HALO_RADIUS, MovingParts, QueueSize};
-use crate::stage::layout::{Layout, Rect, StageViewport};
+use crate::stage::layout::{Layout, Rect, Spot, StageViewport};
 use crate::stage::lease_pulse::{LeasePulse, lease_pulses};
 use crate::stage::message_label::MessageLabel;
 use crate::stage::partition::queue_label;
@@ -46,6 +46,8 @@ pub(super) enum Heading {
     Prefix(Line),
     /// The label of one run of a comparison.
     RunLabel(Line),
+    /// Nothing is drawn, but the headline's area stays clear.
+    LeftToPage,
 }
 
 /// The recorded positions and appearance of one message in flight.
@@ -92,8 +94,8 @@ pub(super) struct StageRecorder<'a> {
     /// The x coordinate of the cluster view in the image. Shapes are recorded relative to it.
     left: f32,
     size: Point,
-    /// The centers of the monitors at the first step.
-    pub(crate) monitor_centers: Vec<Point>,
+    /// Each arrangement of the monitors, with the step at which it begins.
+    pub(super) layouts: Vec<(usize, Layout)>,
     last_frame: Option<Frame>,
     moving_parts: MovingParts,
     /// The labels that show how many messages are held at the boundary of a partition.
@@ -125,7 +127,7 @@ impl<'a> StageRecorder<'a> {
             heading,
             left,
             size,
-            monitor_centers: Vec::new(),
+            layouts: Vec::new(),
             last_frame: None,
             moving_parts: MovingParts::default(),
             queue_labels: Layers::default(),
@@ -161,9 +163,7 @@ impl<'a> StageRecorder<'a> {
             }
             _ => (self.draw_frame(snapshot, static_scene), true),
         };
-        if step == 0 {
-            self.monitor_centers = frame.layout.spots.iter().map(|spot| (spot.x, spot.y)).collect();
-        }
+        self.record_layout(step, &frame.layout);
 
         self.moving_parts.update(&frame.scene, &frame.layout, now, reduced_motion);
         self.record_lease_pulses(step, &frame, now);
@@ -204,6 +204,14 @@ impl<'a> StageRecorder<'a> {
             shape.move_by(self.left, 0.0);
         }
         shapes
+    }
+
+    fn record_layout(&mut self, step: usize, layout: &Layout) {
+        let place_of = |spot: &Spot| (spot.id, spot.x, spot.y);
+        let is_unchanged = |last: &Layout| last.spots.iter().map(place_of).eq(layout.spots.iter().map(place_of));
+        if !self.layouts.last().is_some_and(|(_, last)| is_unchanged(last)) {
+            self.layouts.push((step, layout.clone()));
+        }
     }
 
     fn record_lease_pulses(&mut self, step: usize, frame: &Frame, now: Time) {
@@ -257,7 +265,11 @@ impl<'a> StageRecorder<'a> {
 
         // Reserve whole rows, so that the ring does not move when the headline gets longer.
         let rows = heading.iter().map(|text| Rect { right: width, ..text_bounds(text, text_scale) });
-        let viewport = StageViewport { width, height, text_scale, reserved_areas: rows.collect() };
+        let reserved_areas = match self.heading {
+            Heading::LeftToPage => overlay_of_story(width),
+            _ => rows.collect(),
+        };
+        let viewport = StageViewport { width, height, text_scale, reserved_areas };
         let layout = Layout::new(&viewport, &scene, lang);
         let picture = StagePicture::with_provenance(&static_scene, &provenance, &layout, lang);
 
@@ -289,6 +301,7 @@ impl<'a> StageRecorder<'a> {
             Heading::RunLabel(label) => {
                 vec![draw(label, 34.0, RUN_LABEL_STYLE), draw(headline, 55.0, RUN_HEADLINE_STYLE)]
             }
+            Heading::LeftToPage => Vec::new(),
         }
     }
 
