@@ -2,11 +2,11 @@
 
 use monscope_core::mon::{Kind, MonId, Span, Time, Timer};
 use monscope_core::scenario::rules_off_notice;
-use monscope_core::sim::Action;
+use monscope_core::sim::{Action, MonSet};
 use monscope_core::text::{Lang, Line, Phrase, Role, thousandths};
 
 use super::rounds::MAX_ROUNDS;
-use super::rows::{DeliveryOutcome, GapEnd, Message, MessageFamily, MonitorSet, Row, RowContent, Sequence};
+use super::rows::{DeliveryOutcome, GapEnd, Message, MessageFamily, Row, RowContent, Sequence};
 use crate::draw::glyph;
 use crate::phrase;
 use crate::wording::action_text::ActionForm;
@@ -31,11 +31,11 @@ impl<'a> Labels<'a> {
         phrase::Mon.with("mon", self.short_name(monitor)).text(self.lang)
     }
 
-    fn name_list(self, monitors: &MonitorSet) -> String {
+    fn name_list(self, monitors: MonSet) -> String {
         if monitors.len() > MAX_LISTED_NAMES {
             return self.count_text(phrase::SequenceMonitors, monitors.len());
         }
-        self.lang.list(&monitors.iter().map(|monitor| self.full_name(*monitor)).collect::<Vec<_>>())
+        self.lang.list(&monitors.iter().map(|monitor| self.full_name(monitor)).collect::<Vec<_>>())
     }
 
     pub(crate) fn count_text(self, phrase: Phrase, count: usize) -> String {
@@ -69,7 +69,7 @@ impl<'a> Labels<'a> {
                 let phrase =
                     if missing_voters.is_empty() { phrase::SequenceGapTimer } else { phrase::SequenceGapVotes };
                 let phrase = phrase.with("mon", self.full_name(*monitor)).with("timer", timer_name(*timer));
-                phrase.with("missing", self.name_list(missing_voters))
+                phrase.with("missing", self.name_list(*missing_voters))
             }
             GapEnd::Arrival(monitor, kind) => phrase::SequenceGapArrival
                 .with("mon", self.full_name(*monitor))
@@ -125,8 +125,8 @@ impl<'a> Labels<'a> {
         text
     }
 
-    pub(crate) fn quorum_label(self, members: &MonitorSet) -> String {
-        let names: Vec<_> = members.iter().map(|member| self.short_name(*member)).collect();
+    pub(crate) fn quorum_label(self, members: MonSet) -> String {
+        let names: Vec<_> = members.iter().map(|member| self.short_name(member)).collect();
         phrase::SequenceQuorum.with("mons", names.join(" ")).text(self.lang)
     }
 
@@ -146,7 +146,7 @@ impl<'a> Labels<'a> {
             notes.push(self.count_text(phrase::SequenceOmitsLater, MAX_ROUNDS));
         }
         if !sequence.hidden_monitors.is_empty() {
-            notes.push(phrase::SequenceHidden.with("mons", self.name_list(&sequence.hidden_monitors)).text(self.lang));
+            notes.push(phrase::SequenceHidden.with("mons", self.name_list(sequence.hidden_monitors)).text(self.lang));
         }
         notes
     }
@@ -158,7 +158,7 @@ impl<'a> Labels<'a> {
             RowContent::Exit(monitor) => self.exit_label(*monitor),
             RowContent::Gap { span, end } => self.gap_label(*span, end).text(),
             RowContent::Group(family, messages) => self.group_label(*family, messages),
-            RowContent::Quorum(members) => self.quorum_label(members),
+            RowContent::Quorum(members) => self.quorum_label(*members),
         };
         self.with_timestamp(row.at, text)
     }
@@ -174,9 +174,9 @@ impl<'a> Labels<'a> {
                 (DeliveryOutcome::Unanswered, phrase::SequenceNoAckFrom),
             ] {
                 let transfers = message.transfers.iter().filter(|transfer| transfer.outcome == outcome);
-                let receivers: MonitorSet = transfers.map(|transfer| transfer.to).collect();
+                let receivers: MonSet = transfers.map(|transfer| transfer.to).collect();
                 if !receivers.is_empty() {
-                    parts.push(phrase.with("mons", self.name_list(&receivers)).text(self.lang));
+                    parts.push(phrase.with("mons", self.name_list(receivers)).text(self.lang));
                 }
             }
         }
@@ -197,9 +197,9 @@ impl<'a> Labels<'a> {
         let receivers = message.transfers.iter().map(|transfer| transfer.to).collect();
         let phrase = if message.transfers.is_empty() { phrase::SequenceWinsAlone } else { phrase::SequenceSends };
         let summary = phrase
-            .with("from", self.name_list(&senders))
+            .with("from", self.name_list(senders))
             .with("message", self.message_text(message))
-            .with("to", self.name_list(&receivers))
+            .with("to", self.name_list(receivers))
             .text(self.lang);
 
         let lost_count = message.transfers.iter().filter(|transfer| transfer.outcome == DeliveryOutcome::Lost).count();

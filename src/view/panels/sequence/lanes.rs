@@ -2,8 +2,9 @@
 //! role share a lifeline.
 
 use monscope_core::mon::{Kind, MonId, State};
+use monscope_core::sim::MonSet;
 
-use super::rows::{MonitorSet, RowContent, Sequence};
+use super::rows::{RowContent, Sequence};
 
 const MIN_LANE_SPACING: f32 = 50.0;
 const MAX_LANE_SPACING: f32 = 180.0;
@@ -99,7 +100,7 @@ fn assign_lanes(sequence: &Sequence, max_lanes: usize) -> Vec<Lane> {
     for monitor in monitors {
         let role = if has_room_for_all || candidates.contains(&monitor) {
             LaneRole::Dedicated(monitor)
-        } else if voters.contains(&monitor) {
+        } else if voters.contains(monitor) {
             LaneRole::Voter
         } else if sequence.rows.iter().all(|row| row.states[monitor.index()] == State::Down) {
             LaneRole::Down
@@ -115,9 +116,9 @@ fn assign_lanes(sequence: &Sequence, max_lanes: usize) -> Vec<Lane> {
 }
 
 /// Returns the leading candidates (most recent first) and the monitors that voted for them.
-fn candidates_and_voters(sequence: &Sequence) -> (Vec<MonId>, MonitorSet) {
+fn candidates_and_voters(sequence: &Sequence) -> (Vec<MonId>, MonSet) {
     let mut candidates = Vec::new();
-    let mut voters = MonitorSet::new();
+    let mut voters = MonSet::EMPTY;
     for row in sequence.rows.iter().rev() {
         let RowContent::Message(index) = row.content else { continue };
         let message = &sequence.messages[index];
@@ -125,7 +126,7 @@ fn candidates_and_voters(sequence: &Sequence) -> (Vec<MonId>, MonitorSet) {
             continue;
         }
         if message.kind == Kind::Ack {
-            voters.extend(message.transfers.iter().map(|transfer| transfer.from));
+            voters = voters.union(message.transfers.iter().map(|transfer| transfer.from).collect());
         } else if !candidates.contains(&message.sender) {
             candidates.push(message.sender);
         }

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use monscope_core::mon::{Kind, MonId, State, Time};
-use monscope_core::sim::Action;
+use monscope_core::sim::{Action, MonSet};
 use monscope_core::text::{Lang, Line, Role, Tone, escape_xml};
 
 use super::labels::Labels;
 use super::lanes::{Lane, LaneRole, Lanes};
 use super::messages::{ArrowPainter, outcome_mark};
-use super::rows::{DeliveryOutcome, MessageFamily, MonitorSet, Row, RowContent, Sequence, SequenceTarget};
+use super::rows::{DeliveryOutcome, MessageFamily, Row, RowContent, Sequence, SequenceTarget};
 use crate::draw::text_width::{text_width, truncate_start, wrapped};
 use crate::draw::{Anchor, Form, Palette, Pen, Picture, Shape, TextStyle, glyph, svg};
 use crate::phrase;
@@ -320,15 +320,13 @@ impl DiagramBuilder<'_> {
                 self.draw_kill(mons[0])
             }
             RowContent::Action(action) => {
-                self.draw_banner(&self.labels.action_text(action), &action.monitors().collect())
+                self.draw_banner(&self.labels.action_text(action), action.monitors().collect())
             }
-            RowContent::Exit(monitor) => {
-                self.draw_banner(&self.labels.exit_label(*monitor), &MonitorSet::from([*monitor]))
-            }
+            RowContent::Exit(monitor) => self.draw_banner(&self.labels.exit_label(*monitor), MonSet::one(*monitor)),
             RowContent::Gap { span, end } => self.draw_gap(&self.labels.gap_label(*span, end)),
             RowContent::Message(message_index) => self.draw_message(*message_index),
             RowContent::Group(family, message_indices) => self.draw_group(*family, message_indices, is_expanded),
-            RowContent::Quorum(members) => self.draw_quorum(members),
+            RowContent::Quorum(members) => self.draw_quorum(*members),
         };
         if !row.is_gap() {
             self.draw_time(row.at, y);
@@ -407,11 +405,11 @@ impl DiagramBuilder<'_> {
 
     /// Draws text in a rounded box across the lifelines of `monitors` (all lifelines if empty). Returns the y
     /// coordinate of its center.
-    fn draw_pill(&mut self, text: &str, monitors: &MonitorSet, pens: &[Pen], text_color: &'static str) -> f32 {
+    fn draw_pill(&mut self, text: &str, monitors: MonSet, pens: &[Pen], text_color: &'static str) -> f32 {
         let x_range = if monitors.is_empty() {
             self.lanes.x_range(self.lanes.all.iter().map(|lane| lane.members[0]))
         } else {
-            self.lanes.x_range(monitors.iter().copied())
+            self.lanes.x_range(monitors.iter())
         };
         let (left, width) = self.fit_box(x_range, self.measure_text(text, true) + PILL_PADDING);
         let mut bold_text = Line::default();
@@ -430,11 +428,11 @@ impl DiagramBuilder<'_> {
         top + height / 2.0
     }
 
-    fn draw_banner(&mut self, text: &str, monitors: &MonitorSet) -> f32 {
+    fn draw_banner(&mut self, text: &str, monitors: MonSet) -> f32 {
         self.draw_pill(text, monitors, &[Pen::fill("bg").outlined("ink-3", 1.0)], "ink")
     }
 
-    fn draw_quorum(&mut self, members: &MonitorSet) -> f32 {
+    fn draw_quorum(&mut self, members: MonSet) -> f32 {
         let full_text = self.labels.quorum_label(members);
         let full_text_fits = self.measure_text(&full_text, true) + PILL_PADDING <= self.right - self.left;
         let text =

@@ -339,7 +339,7 @@ impl<'a> ArrowPainter<'a> {
         }
 
         let names_fit = available_width >= NAMED_BOX_SPACING * member_count as f32
-            && votes.voters.iter().all(|voter| self.labels.short_name(*voter).len() == 1);
+            && votes.voters.iter().all(|voter| self.labels.short_name(voter).len() == 1);
         if names_fit { VoteStyle::NamedBoxes } else { VoteStyle::PlainBoxes }
     }
 
@@ -356,7 +356,7 @@ impl<'a> ArrowPainter<'a> {
             if style == VoteStyle::NamedBoxes
                 && let Some(voter) = voter
             {
-                let name = Line::plain(self.labels.short_name(*voter));
+                let name = Line::plain(self.labels.short_name(voter));
                 let font = TextStyle::new("bg", 12.0).weight(600).anchor(Anchor::Middle);
                 self.shapes.push(Shape::text(name, (x + size / 2.0, y + 4.0), font));
             }

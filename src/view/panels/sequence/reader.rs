@@ -6,12 +6,11 @@ use monscope_core::mon::branches::VOTE;
 use monscope_core::mon::{Kind, MonId, RankSet, Span, State, Time, Timer};
 use monscope_core::player::Player;
 use monscope_core::player::phases::{Phase, PhaseKind, Phases};
-use monscope_core::sim::{Event, EventId, EventKind, World};
+use monscope_core::sim::{Event, EventId, EventKind, MonSet, World};
 
 use super::rounds::SequenceRounds;
 use super::rows::{
-    DeliveryOutcome, GapEnd, Message, MessageFamily, MonitorSet, Participant, Row, RowContent, Sequence, Transfer,
-    Votes,
+    DeliveryOutcome, GapEnd, Message, MessageFamily, Participant, Row, RowContent, Sequence, Transfer, Votes,
 };
 
 /// The minimum pause between messages that gets its own row.
@@ -149,7 +148,7 @@ struct SequenceBuilder<'a> {
     last_activity_event: Option<EventId>,
     last_activity_time: Time,
     /// The epoch and members of a newly won quorum. Its row is added once every member has joined.
-    pending_quorum: Option<(u32, MonitorSet)>,
+    pending_quorum: Option<(u32, MonSet)>,
 }
 
 impl<'a> SequenceBuilder<'a> {
@@ -284,8 +283,8 @@ impl<'a> SequenceBuilder<'a> {
     /// Adds the row for the pending quorum once every member has joined it.
     fn add_quorum_row_if_formed(&mut self, trigger: &Event, world: &World) {
         let Some((epoch, members)) = &self.pending_quorum else { return };
-        let has_joined = |member: &MonId| {
-            let monitor = world.monitor(*member);
+        let has_joined = |member: MonId| {
+            let monitor = world.monitor(member);
             monitor.state.in_quorum() && monitor.elector.epoch() == *epoch
         };
         if !members.iter().all(has_joined) {
@@ -508,12 +507,12 @@ impl<'a> SequenceBuilder<'a> {
         })
     }
 
-    fn missing_voters(&self, candidate: MonId, timer: Timer) -> MonitorSet {
+    fn missing_voters(&self, candidate: MonId, timer: Timer) -> MonSet {
         let votes = &self.votes[candidate.index()];
         if timer != Timer::Election || votes.voters.is_empty() {
-            return MonitorSet::new();
+            return MonSet::EMPTY;
         }
-        &votes.eligible_voters - &votes.voters
+        votes.eligible_voters.difference(votes.voters)
     }
 
     fn add_row(&mut self, trigger: &Event, phase: Option<PhaseKind>, content: RowContent) {

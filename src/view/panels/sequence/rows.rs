@@ -1,14 +1,11 @@
 //! The content of a diagram, independent of its width and language.
 
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use monscope_core::mon::{Kind, MonId, RulesOff, Span, State, Time, Timer};
 use monscope_core::player::Player;
 use monscope_core::player::phases::{PhaseKind, Phases};
-use monscope_core::sim::{Action, EventId};
-
-pub(super) type MonitorSet = BTreeSet<MonId>;
+use monscope_core::sim::{Action, EventId, MonSet};
 
 /// A sequence diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -20,7 +17,7 @@ pub struct Sequence {
     /// All messages. Rows and groups refer to them by index.
     pub(super) messages: Vec<Message>,
     /// Monitors whose messages were left out, because they were on another side of a partition.
-    pub(super) hidden_monitors: MonitorSet,
+    pub(super) hidden_monitors: MonSet,
     pub(super) omits_earlier_rounds: bool,
     pub(super) omits_later_rounds: bool,
     /// Whether the diagram was cut off at its limit on rows or events.
@@ -65,7 +62,7 @@ pub(super) enum RowContent {
     /// Several messages summarized in one row, as indices into `Sequence::messages`.
     Group(MessageFamily, Vec<usize>),
     /// A quorum has formed: all of these monitors have accepted the leader.
-    Quorum(MonitorSet),
+    Quorum(MonSet),
 }
 
 /// The event that ends an idle period.
@@ -76,7 +73,7 @@ pub(super) enum GapEnd {
     Timer {
         monitor: MonId,
         timer: Timer,
-        missing_voters: MonitorSet,
+        missing_voters: MonSet,
     },
     Arrival(MonId, Kind),
     Other,
@@ -137,9 +134,9 @@ impl DeliveryOutcome {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Votes {
     /// The monitors that voted for the candidate, including the candidate itself.
-    pub(crate) voters: MonitorSet,
+    pub(crate) voters: MonSet,
     /// The members of the candidate's monmap.
-    pub(crate) eligible_voters: MonitorSet,
+    pub(crate) eligible_voters: MonSet,
     /// The number of votes that win at the timeout.
     pub(crate) needed: usize,
 }
@@ -187,7 +184,7 @@ impl Sequence {
 
         // A quorum can end without another election, for example if all of its members are killed.
         if let RowContent::Quorum(members) = &reached_rows.last()?.content
-            && !members.iter().any(|member| player.world().monitor(*member).state.in_quorum())
+            && !members.iter().any(|member| player.world().monitor(member).state.in_quorum())
         {
             return None;
         }

@@ -10,7 +10,7 @@ use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::Lang;
 
 use super::labels::Labels;
-use super::rows::{DeliveryOutcome, GapEnd, MonitorSet, RowContent};
+use super::rows::{DeliveryOutcome, GapEnd, RowContent};
 use super::*;
 use crate::draw::text_width::text_width;
 use crate::draw::{Anchor, Form, Palette};
@@ -94,8 +94,8 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
             assert!(matches_trace, "{name}: {transfer:?} of {message:?}");
         }
         if let (Some(votes), Some(ack)) = (&message.votes, message.transfers.first()) {
-            assert!(votes.voters.is_superset(&MonitorSet::from([ack.from, ack.to])), "{name}: {message:?}");
-            assert!(votes.voters.is_subset(&votes.eligible_voters), "{name}: {message:?}");
+            assert!(votes.voters.contains(ack.from) && votes.voters.contains(ack.to), "{name}: {message:?}");
+            assert!(votes.voters.is_subset(votes.eligible_voters), "{name}: {message:?}");
         }
     }
     assert!(sequence.rows.is_sorted_by_key(|row| row.at), "{name}");
@@ -154,7 +154,7 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
         .map(|message| message.transfers.len())
         .sum();
     assert!(
-        election_sends.filter(|event| event.mon.is_some_and(|mon| !sequence.hidden_monitors.contains(&mon))).count()
+        election_sends.filter(|event| event.mon.is_some_and(|mon| !sequence.hidden_monitors.contains(mon))).count()
             <= drawn_count,
         "{name}"
     );
@@ -317,7 +317,7 @@ fn current_row_matches_the_cluster_when_seeking_backward() {
             assert!(row.at <= player.now(), "{context}");
             match &row.content {
                 RowContent::Quorum(members) => {
-                    assert!(members.iter().all(|mon| player.world().monitor(*mon).state.in_quorum()), "{context}");
+                    assert!(members.iter().all(|mon| player.world().monitor(mon).state.in_quorum()), "{context}");
                 }
                 // Captions count the votes only while a candidate is waiting.
                 RowContent::Gap { end: GapEnd::Timer { monitor, missing_voters, .. }, .. }
