@@ -38,6 +38,7 @@ pub(super) fn load(sources: &[&'static str]) -> Catalog {
     let entries = sources.iter().flat_map(|source| parse_catalog(source));
     let valid_entries = entries.filter_map(Result::ok).filter(|(_, text)| !text.is_empty());
     let mut texts: Vec<_> = valid_entries.map(|(id, text)| (stable_hash(id), text)).collect();
+    // All sorts by a `u64` key share their code in the wasm.
     texts.sort_by_cached_key(|(key, _)| u64::from(*key));
     Catalog(texts)
 }

@@ -168,7 +168,8 @@ fn common_correction(line: &str, word_range: Range<usize>) -> Option<(Range<usiz
 /// Returns the unit of a bare number or range that follows `line_start`, or `None` if it could be either.
 fn likely_unit(number: &str, line_start: &str) -> Option<&'static str> {
     let has_word = |keyword: &str| line_start.split_whitespace().any(|word| word.eq_ignore_ascii_case(keyword));
-    let values: Vec<f64> = number.split("..").filter_map(|value| value.parse().ok()).collect();
+    // The page already has this parser. That of `f64` would add 13 kB.
+    let values: Vec<f64> = number.split("..").filter_map(|value| serde_json::from_str(value).ok()).collect();
     let is_below = |limit: f64| values.iter().all(|value| *value < limit);
 
     if has_word("latency") {
