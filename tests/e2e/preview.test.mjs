@@ -238,6 +238,48 @@ test("a link to another story has its note and buttons, and Back can leave the l
     assert.equal(await comparison.mainButton.count(), 0, "its notes need both runs");
   }));
 
+test("the preview of a story plays its lead-in, and the page does not repeat it", () =>
+  withPage({ ...LAPTOP, clock: "manual" }, async (page) => {
+    const preview = await openFirstScreen(page, "?scenario=peon-dies&notes=wait");
+    const note = preview.view.locator(".note");
+    assert.equal(await note.innerText(), await preview.view.locator(".story-title").innerText());
+    await page.until(async () => /has crashed/.test(await note.innerText()), "the first note", 100);
+    const parts = await preview.view.evaluate(describeParts, STORY_PARTS);
+
+    assert.equal(await preview.finishLoading(), 12_000);
+    assertSameParts(parts, await page.region.evaluate(describeParts, STORY_PARTS));
+
+    const earlier = await openFirstScreen(page, "?scenario=peon-dies&notes=wait&t=5s");
+    assert.doesNotMatch(await earlier.view.locator(".note").innerText(), /has crashed/);
+  }));
+
+test("the page reaches a step that is many thousands of events away", () =>
+  withPage({ ...LAPTOP, reducedMotion: "reduce" }, async (page) => {
+    const preview = await openFirstScreen(page, "?scenario=two-sites&notes=wait");
+    await preview.mainButton.focus();
+    while (await preview.mainButton.isVisible()) await page.page.keyboard.press("Enter");
+    const note = await preview.view.locator(".note").innerText();
+
+    await preview.finishLoading();
+    assert.equal(await page.region.locator(".story .note").innerText(), note);
+    assert.equal(await page.button("Back").and(page.page.locator(":focus")).count(), 1);
+  }));
+
+test("Continue loads an element that waits for a click, without autoplay and without scrolling later", () =>
+  withPage({}, async (page) => {
+    const preview = await openSlowly(page, "/fixtures/spared.html");
+    await page.page.locator("mon-scope").evaluate((element) => {
+      element.outerHTML = '<mon-scope scenario="leader-dies" notes="wait" load="click"></mon-scope>';
+      document.body.style.paddingBottom = "3000px";
+    });
+    await preview.mainButton.dblclick();
+    await page.page.evaluate(() => scrollTo(0, 1500));
+
+    assert.equal(await preview.finishLoading(), 6_000);
+    assert.equal(await page.page.locator("mon-scope").getAttribute("autoplay"), null);
+    assert.equal(await page.page.evaluate(() => scrollY), 1500);
+  }));
+
 /** Clicks where the preview draws a monitor. */
 const clickMonitor = (preview, id) => preview.view.locator(`[data-disc="${id}"]`).filter({ visible: true }).click();
 const clickButton = (preview, name) => preview.view.getByRole("button", { name, exact: true }).click();
@@ -299,12 +341,19 @@ test("the animation of a link plays until the page takes over, which continues f
     assert.ok(Math.hypot(after.x - before.x, after.y - before.y) < 40, "mon.a is where the animation had it");
   }));
 
-test("the page ignores the preview's position if the element has another scenario by then", () =>
+test("an attribute that changes during the download takes precedence over the preview", () =>
   withPage({}, async (page) => {
-    const preview = await openSlowly(page, "/fixtures/moving.html");
-    await page.until(() => preview.animation.evaluate((svg) => svg["getCurrentTime"]() > 0.5), "the animation plays");
-    await page.page.locator("mon-scope").evaluate((element) => element.setAttribute("scenario", "sync"));
-    assert.equal(await preview.finishLoading(), 0);
+    const changeAttribute = async (name, value) => {
+      const preview = await openSlowly(page, "/fixtures/moving.html");
+      await page.until(() => preview.animation.evaluate((svg) => svg["getCurrentTime"]() > 0.5), "it plays");
+      await page.page.locator("mon-scope").evaluate((host, entry) => host.setAttribute(...entry), [name, value]);
+      return preview.finishLoading();
+    };
+
+    assert.equal(await changeAttribute("scenario", "sync"), 0);
+    const atMs = await changeAttribute("autoplay", "0");
+    await page.frames(10);
+    assert.equal(await page.now(), atMs);
   }));
 
 test("a scenario without an animation gets a placeholder that shows no monitors", () =>

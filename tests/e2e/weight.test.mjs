@@ -7,8 +7,8 @@ import { harness } from "./harness.mjs";
 
 const PREVIEW_BUDGET_BYTES = 40_000;
 
-/** The accepted size of each wasm file, with gzip. Raise it only if a feature is worth the longer wait. */
-const WASM_BYTES = { "monscope-figure-app_bg.wasm": 773_000, "monscope-page_bg.wasm": 1_619_000 };
+/** The accepted size of each wasm file, with Node's gzip. Raise it only if a feature is worth the longer wait. */
+const WASM_BYTES = { "monscope-figure-app_bg.wasm": 719_000, "monscope-page_bg.wasm": 1_540_000 };
 const WASM_TOLERANCE = 0.02;
 
 /** The simulator loads in parallel with the preview. These requests get no response; all others are counted. */

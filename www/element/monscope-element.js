@@ -179,8 +179,7 @@ class MonScope extends Base {
     preview.show();
     enlarge(this);
     if (waitsForClick) {
-      await preview.waitForClick();
-      this.setAttribute("autoplay", "");
+      if (await preview.waitForClick()) this.setAttribute("autoplay", "");
       loading = load();
     }
     const [text, { mount, kit, applyToolsStyle }] = await loading;

@@ -17,14 +17,14 @@ function read(address) {
 }
 
 /** The film at the instant that the element begins with, or when the first thing happens. */
-function showFilm(sheet, film, at) {
+function showFilm(sheet, animation, startMs) {
   sheet.innerHTML = '<h1></h1><p class="said"></p><div></div>';
-  const steps = film.steps(false);
-  const instant = at ?? (steps[1] ?? steps[0])?.atMs ?? 0;
-  sheet.querySelector("h1").textContent = film.title;
-  sheet.querySelector("p").innerHTML = steps.filter((step) => step.atMs <= instant).at(-1)?.noteHtml ?? "";
-  sheet.querySelector("div").append(film.svg);
-  film.showMoment(instant);
+  const [firstStep, secondStep] = animation.steps(false);
+  const atMs = startMs ?? (secondStep ?? firstStep)?.atMs ?? 0;
+  sheet.querySelector("h1").textContent = animation.title;
+  sheet.querySelector("p").innerHTML = animation.noteAt(atMs) ?? "";
+  sheet.querySelector("div").append(animation.svg);
+  animation.showMoment(atMs);
 }
 
 function showText(sheet, text) {

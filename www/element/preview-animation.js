@@ -77,7 +77,8 @@ export class PreviewAnimation {
   constructor(svg) {
     this.svg = svg;
     this.title = svg.querySelector("title").textContent;
-    this.leadInMs = Number(svg.dataset.leadIn ?? 0);
+    /** Where the standalone page starts, if it skips the cluster's startup. */
+    this.leadInMs = svg.dataset.leadIn === undefined ? undefined : Number(svg.dataset.leadIn);
     this.omitsSecondRun = "omitsSecondRun" in svg.dataset;
     this.#clock = svg.dataset.clock.split(",").map((pair) => pair.split(" ").map(Number));
 
@@ -92,6 +93,11 @@ export class PreviewAnimation {
   steps(skipsStartup) {
     if (!skipsStartup || !this.#postponedFirstStep) return this.#steps;
     return [this.#postponedFirstStep, ...this.#steps.slice(1)];
+  }
+
+  /** Returns the HTML of the latest note up to a time in the run. @param {number} atMs */
+  noteAt(atMs) {
+    return this.#steps.filter((step) => step.atMs <= atMs).at(-1)?.noteHtml;
   }
 
   /** The time in the run that is shown. */

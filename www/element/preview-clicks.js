@@ -1,15 +1,33 @@
 // Keeps the clicks that only the simulator can answer, and repeats them on the real page.
 
+const TOOL = ".tools [aria-pressed]";
+
 const nextFrame = () => new Promise((resolve) => void requestAnimationFrame(resolve));
+
+/**
+ * Returns the control of the real page that has the same place as a button or a monitor of the preview.
+ * @param {Element} element
+ * @param {ShadowRoot} shadowRoot
+ * @returns {HTMLElement | SVGElement | null}
+ */
+export function realControlOf(element, shadowRoot) {
+  const { parentElement } = element;
+  let selector;
+  if (element.hasAttribute("data-disc")) {
+    selector = `[data-mon="${element.getAttribute("data-disc")}"] [role=button]`;
+  } else if (parentElement.hasAttribute("data-mode")) {
+    selector = `[data-mode=${parentElement.getAttribute("data-mode")}] > *`;
+  } else {
+    const row = parentElement.matches(".story-foot") ? ".story-foot" : ".tools .row";
+    selector = `${row} > :nth-child(${[...parentElement.children].indexOf(element) + 1})`;
+  }
+  return shadowRoot.querySelector(`.root ${selector}`);
+}
 
 export class PendingClicks {
   #view;
-  /** @type {string | undefined} */
-  #mode;
-  /** @type {Element | undefined} */
-  #tool;
-  /** The ids of the monitors, in the order of the clicks. @type {string[]} */
-  #monitors = [];
+  /** The buttons and monitors that were clicked, in that order. @type {Element[]} */
+  #targets = [];
 
   /**
    * @param {HTMLElement} view
@@ -20,8 +38,8 @@ export class PendingClicks {
     view.addEventListener("click", (event) => {
       const target = /** @type {Element} */ (event.target);
       const turnsStep = target.closest(".story-foot button") !== null;
-      if (turnsStep) this.#clear();
-      else this.#record(target);
+      this.#targets = turnsStep ? [] : this.#targetsAfter(target);
+      this.#showSelectedTool();
       view.querySelector(".loading").textContent = turnsStep ? "" : loadingMessage;
       view.toggleAttribute("data-loading", !turnsStep);
     });
@@ -29,55 +47,33 @@ export class PendingClicks {
 
   /**
    * A click replaces the earlier ones, except that a tool applies to the monitors that follow it.
-   * @param {Element} target
+   * @param {Element} clickedElement
    */
-  #record(target) {
-    const mode = target.closest("[data-mode]")?.getAttribute("data-mode");
-    const tool = target.closest(".tools button");
-    const monitor = target.getAttribute("data-disc");
+  #targetsAfter(clickedElement) {
+    const target = clickedElement.closest("button, [data-disc]");
+    if (!target) return this.#targets;
 
-    if (mode) {
-      this.#clear();
-      this.#mode = mode;
-    } else if (tool) {
-      const isDeselected = tool === this.#tool;
-      this.#clear();
-      if (!isDeselected) this.#selectTool(tool);
-    } else if (monitor) {
-      this.#mode = undefined;
-      if (!this.#tool?.matches("[aria-pressed]")) this.#monitors = [];
-      if (!this.#monitors.includes(monitor)) this.#monitors.push(monitor);
+    const [first] = this.#targets;
+    if (first?.matches(TOOL)) {
+      if (target === first) return [];
+      if (target.matches("[data-disc]")) return [...new Set([...this.#targets, target])];
     }
+    return [target];
   }
 
-  #clear() {
-    this.#mode = undefined;
-    this.#monitors = [];
-    this.#selectTool(undefined);
-  }
-
-  /** @param {Element | undefined} tool */
-  #selectTool(tool) {
-    this.#tool = tool;
-    for (const button of this.#view.querySelectorAll(".tools [aria-pressed]")) {
-      button.setAttribute("aria-pressed", String(button === tool));
-      button.className = button === tool ? "solid" : "line";
+  #showSelectedTool() {
+    for (const button of this.#view.querySelectorAll(TOOL)) {
+      const isSelected = button === this.#targets[0];
+      button.setAttribute("aria-pressed", String(isSelected));
+      button.className = isSelected ? "solid" : "line";
     }
   }
 
   /** @param {ShadowRoot} shadowRoot */
   async replay(shadowRoot) {
-    const selectors = [];
-    if (this.#mode) selectors.push(`[data-mode=${this.#mode}] > *`);
-    if (this.#tool) {
-      const position = [...this.#tool.parentElement.children].indexOf(this.#tool) + 1;
-      selectors.push(`.tools .row > :nth-child(${position})`);
-    }
-    selectors.push(...this.#monitors.map((id) => `[data-mon="${id}"] [role=button]`));
-
-    for (const selector of selectors) {
+    for (const target of this.#targets) {
       const click = new MouseEvent("click", { bubbles: true, cancelable: true, composed: true });
-      shadowRoot.querySelector(`.root ${selector}`)?.dispatchEvent(click);
+      realControlOf(target, shadowRoot)?.dispatchEvent(click);
       // The next click depends on the result of this one.
       await nextFrame();
     }

@@ -15,6 +15,7 @@ const WIDE_WINDOW = "(min-width: 960px) and (min-height: 520px)";
  * @property {string | undefined} animationName The animation that shows the same run, if there can be one.
  * @property {number | undefined} startMs
  * @property {boolean} isStory Whether the run pauses at its notes.
+ * @property {boolean} isStandalone
  * @property {boolean} isFirstScreen
  * @property {boolean} skipsStartup
  * @property {boolean} autoplays
@@ -74,6 +75,7 @@ export function readPreviewOptions(host) {
     animationName: isOtherRun ? undefined : animationName,
     startMs: Number.isNaN(startMs) ? undefined : startMs,
     isStory,
+    isStandalone,
     isFirstScreen,
     skipsStartup: isStandalone && !has("t") && !isOn("embed") && !isOff("autoplay"),
     autoplays: (has("autoplay") ? isOn("autoplay") : isStandalone) && !has("speed"),

@@ -21,7 +21,9 @@ export class PreviewStory {
   #labels;
   /** @type {Step[]} */
   #steps;
+  /** The latest step that has been reached, or -1 before the first. */
   #index;
+  #startMs;
   #hasMoved = false;
   /** @type {HTMLButtonElement} */
   #backButton;
@@ -41,23 +43,28 @@ export class PreviewStory {
     this.#animation = animation;
     this.#options = options;
     this.#labels = labels;
-    this.#steps = animation.steps(options.skipsStartup);
 
-    const startMs = options.startMs ?? this.#steps[0].atMs;
-    const reachedSteps = this.#steps.filter((step) => step.atMs <= startMs);
-    this.#index = Math.max(reachedSteps.length - 1, 0);
-    animation.showMoment(startMs);
+    // These are the rules of `open_url` in src/page/navigation/open.rs.
+    const { startMs, isStandalone, isFirstScreen } = options;
+    const hasLeadIn = animation.leadInMs !== undefined;
+    const skipsStartup = startMs === undefined ? options.skipsStartup : isStandalone && startMs >= animation.leadInMs;
+    const startsPlaying = hasLeadIn && options.skipsStartup && !isFirstScreen && !prefersReducedMotion();
+    this.#steps = animation.steps(skipsStartup);
+    this.#startMs = startsPlaying ? animation.leadInMs : (startMs ?? this.#steps[0].atMs);
+    this.#index = this.#steps.filter((step) => step.atMs <= this.#startMs).length - 1;
+    animation.showMoment(this.#startMs);
 
     view.querySelector(".story-head").innerHTML = HEAD;
     view.querySelector(".story-title b").textContent = animation.title;
     this.#addButtons();
     this.#renderStep();
+    if (startsPlaying) this.#goForward();
   }
 
   /** Where the reader has gone, or `undefined` if the page can open as it would without a preview. */
   get position() {
     if (!this.#hasMoved) return undefined;
-    const { atMs } = this.#steps[this.#index];
+    const atMs = this.#steps[this.#index]?.atMs ?? this.#startMs;
     if (!this.#animation.isPlaying) return { atMs, isPlaying: false };
 
     // The run itself has to reach the next step, or it would not pause there.
@@ -103,19 +110,26 @@ export class PreviewStory {
   }
 
   #renderStep() {
-    const { headlineHtml, noteHtml } = this.#steps[this.#index];
+    const step = this.#steps[this.#index];
     const isWelcome = this.#options.isFirstScreen && this.#index === 0;
     const invitation = isWelcome ? `<p class="invitation">${this.#labels.invitationHtml}</p>` : "";
-    this.#view.querySelector(".story-text").innerHTML = `<p class="note">${noteHtml}</p>${invitation}`;
-    if (this.#options.isFirstScreen) this.#view.querySelector(".verdict h1").innerHTML = headlineHtml;
+    this.#view.querySelector(".story-text").innerHTML = `<p class="note"></p>${invitation}`;
+    if (this.#options.isFirstScreen) this.#view.querySelector(".verdict h1").innerHTML = step.headlineHtml;
 
+    // A first note that has been postponed is already true before its step.
+    const noteHtml = step?.noteHtml ?? this.#animation.noteAt(this.#startMs);
+    const note = this.#view.querySelector(".note");
+    if (noteHtml === undefined) note.textContent = this.#animation.title;
+    else note.innerHTML = noteHtml;
+
+    const currentIndex = Math.max(this.#index, 0);
     const dots = this.#steps.map((_, index) => {
-      if (index === this.#index) return '<li class="current"></li>';
-      return index < this.#index ? '<li class="been"></li>' : "<li></li>";
+      if (index === currentIndex) return '<li class="current"></li>';
+      return index < currentIndex ? '<li class="been"></li>' : "<li></li>";
     });
     this.#view.querySelector(".dots ol").innerHTML = dots.join("");
     this.#view.querySelector(".steps-bar > span").textContent = this.#labels.stepCounter
-      .replace("{n}", String(this.#index + 1))
+      .replace("{n}", String(currentIndex + 1))
       .replace("{all}", String(this.#steps.length));
     this.#renderPlayback();
   }
@@ -127,9 +141,12 @@ export class PreviewStory {
       text.classList.toggle("past", isPlaying && this.#index > 0);
     }
 
-    this.#backButton.disabled = this.#index === 0;
+    const hadFocus = this.#view.querySelector(".story-foot :focus") !== null;
+    this.#backButton.disabled = this.#index <= 0;
     this.#mainButton.textContent = isPlaying ? this.#labels.skip : this.#labels.continue;
     // What follows the story depends on the reader's progress.
     this.#mainButton.hidden = this.#index === this.#steps.length - 1;
+    if (hadFocus && this.#backButton.disabled) this.#mainButton.focus({ preventScroll: true });
+    if (hadFocus && this.#mainButton.hidden) this.#backButton.focus({ preventScroll: true });
   }
 }

@@ -1,7 +1,7 @@
 // What <mon-scope> shows until its wasm has loaded: the page's outline, with an animation of the same run if the site
 // has one. The run then continues from where the animation is.
 import { PreviewAnimation, animationUrl } from "./preview-animation.js";
-import { PendingClicks } from "./preview-clicks.js";
+import { PendingClicks, realControlOf } from "./preview-clicks.js";
 import { LABELS } from "./preview-labels.js";
 import { readPreviewOptions } from "./preview-options.js";
 import { createOutline } from "./preview-outline.js";
@@ -39,7 +39,8 @@ export class Preview {
   #story;
   /** The time in the run from which the animation plays by itself. @type {number | undefined} */
   #autoplayStartMs;
-  #hadFocusInStory = false;
+  /** @type {Element | null} */
+  #focusedButton = null;
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -86,7 +87,7 @@ export class Preview {
       return;
     }
 
-    const atMs = startMs ?? (skipsStartup ? animation.leadInMs : 0);
+    const atMs = startMs ?? (skipsStartup ? (animation.leadInMs ?? 0) : 0);
     animation.showMoment(atMs);
     if (autoplays && !isStory && !prefersReducedMotion()) {
       this.#autoplayStartMs = atMs;
@@ -94,7 +95,7 @@ export class Preview {
     }
   }
 
-  /** Shows a Start button, and waits for a click on the element. */
+  /** Shows a Start button, and waits for a click on the element. Returns whether the run should play. */
   async waitForClick() {
     const button = document.createElement("button");
     button.className = "solid load";
@@ -102,16 +103,20 @@ export class Preview {
     this.#host.shadowRoot.append(button);
     this.#view.toggleAttribute("data-idle", true);
 
-    await new Promise((resolve) => this.#host.addEventListener("click", resolve, { once: true }));
+    const target = await new Promise((resolve) => {
+      this.#host.addEventListener("click", (event) => resolve(event.composedPath()[0]), { once: true });
+    });
     button.remove();
     this.#view.toggleAttribute("data-idle", false);
+    // A reader who has chosen a step does not want the story to go on by itself.
+    return !target.matches(".story-foot button");
   }
 
   /** Freezes the preview. Returns the position from which the run continues; see src/page/element/preview.rs. */
   stop() {
     const position = this.#position();
     this.#animation?.pause();
-    this.#hadFocusInStory = this.#view.querySelector(".story-foot .primary:focus") !== null;
+    this.#focusedButton = this.#view.querySelector("button:focus");
     this.#view.inert = true;
     this.#view.setAttribute("aria-hidden", "true");
     return position;
@@ -119,21 +124,19 @@ export class Preview {
 
   #position() {
     // An attribute or the URL may have changed during the download.
-    const { scenario, startMs, animationName } = readPreviewOptions(this.#host);
-    const isSameRun = animationName && scenario === this.#options.scenario && startMs === this.#options.startMs;
-    if (!this.#animation || !isSameRun) return undefined;
+    const options = readPreviewOptions(this.#host);
+    const isSameRun = ["scenario", "startMs", "isStory"].every((name) => options[name] === this.#options[name]);
+    if (!this.#animation || !options.animationName || !isSameRun) return undefined;
     if (this.#story) return this.#story.position;
     if (this.#autoplayStartMs === undefined) return undefined;
     // The animation ends once the cluster has settled, which can be before the requested time.
-    return { atMs: Math.max(this.#animation.atMs, this.#autoplayStartMs), isPlaying: true };
+    return { atMs: Math.max(this.#animation.atMs, this.#autoplayStartMs), isPlaying: options.autoplays };
   }
 
   /** Fades into the real page, which must have been drawn. */
   async leave() {
     const { shadowRoot } = this.#host;
-    if (this.#hadFocusInStory) {
-      /** @type {HTMLElement} */ (shadowRoot.querySelector(".root .story-foot .primary"))?.focus();
-    }
+    if (this.#focusedButton) realControlOf(this.#focusedButton, shadowRoot)?.focus({ preventScroll: true });
     if (this.#animation && !prefersReducedMotion()) this.#moveToCluster();
     this.#view.animate({ opacity: 0 }, HANDOVER_TIMING).finished.then(() => this.#view.remove());
     await this.#clicks.replay(shadowRoot);

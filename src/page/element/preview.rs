@@ -1,7 +1,7 @@
 //! Continues a run from the preview that `www/element/preview.js` showed while the wasm was loading.
 
 use monscope_core::mon::Time;
-use monscope_core::player::api::calls::Call;
+use monscope_core::player::api::calls::{Answer, Call};
 use wasm_bindgen::prelude::*;
 
 use crate::state::RunHandle;
@@ -25,8 +25,10 @@ impl PreviewPosition {
             // The reader has gone back from the step that the URL names.
             run.go_to(at);
         } else {
-            // Simulate instead of seeking, so that listeners receive every event.
-            let _ = run.handle_call(Call::RunUntil(at));
+            // Simulate instead of seeking, so that listeners receive every event. Each call handles only one batch.
+            while let Ok(Answer::Events(_, has_more)) = run.handle_call(Call::RunUntil(at))
+                && has_more
+            {}
         }
     }
 }

@@ -119,6 +119,25 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       await find("mon.c, rank 2, down");
     });
 
+    test("a preview shows its step, and the page goes on from its Continue", async () => {
+      await page.open(`${server.origin}/fixtures/spared.html`);
+      await page.ask(() => {
+        document.body.innerHTML = '<mon-scope scenario="leader-dies" notes="wait" t="22.5s" load="click"></mon-scope>';
+      });
+      await find("Continue");
+      const shownTexts = () => {
+        const texts = [...document.querySelector("mon-scope").shadowRoot.querySelectorAll(".until svg text")];
+        return texts.filter((text) => text.getBoundingClientRect().width > 0).map((text) => text.textContent);
+      };
+      await until(async () => (await page.ask(shownTexts)).includes("4 of 5 votes"), "the votes are shown");
+      same("preview", await page.ask(shownTexts));
+
+      await press("Continue");
+      await until(() => page.ask(isReady), "the page is ready");
+      await until(async () => (await page.ask(look)).at === 24_380, "the next note is reached");
+      await find("Continue");
+    });
+
     test("links in the text control a figure", async () => {
       await page.open(`${server.origin}/fixtures/snippet-figure.html`);
       const lookAtFigure = () => {
