@@ -17,6 +17,9 @@ export const CONNECTIONS = {
   ordinary: { offline: false, latency: 30, downloadThroughput: 2_500_000, uploadThroughput: 2_500_000 },
 };
 
+/** A new browser window keeps both cores busy for a while. A visitor's browser is idle. */
+const NEW_WINDOW_MS = 2_000;
+
 /** Several roads to the same story. */
 const ROADS = {
   "the page": "/docs/monscope/",
@@ -109,6 +112,7 @@ async function visit(browser, address, answers, { connection, cpuSlowdown = 1 })
   if (connection) await cdp.send("Network.emulateNetworkConditions", connection);
   await cdp.send("Emulation.setCPUThrottlingRate", { rate: cpuSlowdown });
   await page.addInitScript(watch);
+  await page.waitForTimeout(NEW_WINDOW_MS);
   await page.goto(address, { waitUntil: "commit" });
   await page.waitForFunction((key) => window.seen[key], answers ? "answers" : "moves", { timeout: 0 });
   const result = await page.evaluate(() => {

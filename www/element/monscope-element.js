@@ -157,11 +157,13 @@ class MonScope extends Base {
     const isStandalone = this.hasAttribute("from-address");
     if (isStandalone) applyParams(this, pageParams());
     let src = this.getAttribute("src");
-    const preview = new Preview(this);
     const waitsForClick = !isStandalone && isSpared(this);
     // The small files are requested first.
-    const previewFiles = Promise.all([loadStyle(), preview.fetch()]);
+    const style = loadStyle();
+    const preview = new Preview(this);
     const load = async () => {
+      // The page has preloaded its wasm, and the other files would take bandwidth from the preview.
+      if (isStandalone) await preview.download;
       if (isStandalone && window.monscopeOffline?.isSingleFile) {
         const { scriptParams } = await loadApp();
         applyParams(this, new URLSearchParams(scriptParams().slice(1)));
@@ -172,7 +174,7 @@ class MonScope extends Base {
     let loading = waitsForClick ? undefined : load();
     // Reported below.
     loading?.catch(() => {});
-    const [applyStyle] = await previewFiles;
+    const applyStyle = await style;
     if (session.isOver) return;
     const sheets = applyStyle(this);
     this.shadowRoot.replaceChildren(this.#spacer);

@@ -150,6 +150,7 @@ export class PreviewAnimation {
       }
     };
 
+    this.#frameId = requestAnimationFrame(advance);
     this.#viewportObserver = new IntersectionObserver((entries) => {
       cancelAnimationFrame(this.#frameId);
       if (entries.at(-1).isIntersecting) this.#frameId = requestAnimationFrame(advance);

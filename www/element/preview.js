@@ -29,6 +29,7 @@ export class Preview {
   #host;
   #options;
   #labels;
+  #url;
   /** @type {HTMLElement} */
   #view;
   /** @type {PendingClicks} */
@@ -42,34 +43,38 @@ export class Preview {
   /** @type {Element | null} */
   #focusedButton = null;
 
-  /** @param {HTMLElement} host */
+  /**
+   * Starts to download the animation, if there can be one.
+   * @param {HTMLElement} host
+   */
   constructor(host) {
     this.#host = host;
     this.#options = readPreviewOptions(host);
     this.#labels = LABELS[this.#options.language];
-  }
-
-  /** Fetches the animation. Without it, the preview is a placeholder. */
-  async fetch() {
-    const url = animationUrl(this.#options.animationName, this.#options.language);
     // Previews are not packed, because there is no download to wait for.
-    if (!url || this.#host.hasAttribute("poster") || window.monscopeOffline) return;
-    const markup = await fetch(url).then((response) => response.text()).catch(() => "");
-    this.#animation = PreviewAnimation.parse(markup);
+    const isReplaced = host.hasAttribute("poster") || window.monscopeOffline;
+    this.#url = isReplaced ? undefined : animationUrl(this.#options.animationName, this.#options.language);
+    /** The animation's markup, or an empty string. */
+    this.download = this.#url ? fetch(this.#url).then((response) => response.text()).catch(() => "") : "";
   }
 
-  /** Call this once the element has its style sheet. */
-  show() {
+  /**
+   * Call this once the element has its style sheet. The outline does not wait for the animation, so that the browser
+   * loads its fonts in the meantime.
+   */
+  async show() {
     const posterUrl = this.#host.getAttribute("poster");
     const fallback = posterUrl === null ? "placeholder" : "poster";
-    this.#view = createOutline(this.#options, this.#labels, this.#animation ? "animation" : fallback);
+    this.#view = createOutline(this.#options, this.#labels, this.#url ? "animation" : fallback);
     this.#clicks = new PendingClicks(this.#view, this.#labels.loading);
     this.#host.shadowRoot.append(this.#view);
 
     const ring = this.#view.querySelector(".ring");
-    if (!ring) {
-      this.#animation = undefined;
-    } else if (this.#animation) {
+    const markup = await this.download;
+    if (!ring || this.#view.inert || !this.#view.isConnected) return;
+
+    this.#animation = PreviewAnimation.parse(markup);
+    if (this.#animation) {
       ring.append(this.#animation.svg);
       this.#startAnimation();
     } else if (posterUrl === null) {
