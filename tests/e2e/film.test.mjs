@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { launch } from "./browser.mjs";
+import { SMOKE } from "./variants.mjs";
 import { TIMEOUT_MS, until } from "./wait.mjs";
 
 const README = new URL("../../docs/leader-dies.svg", import.meta.url).href;
@@ -39,7 +40,7 @@ async function twoPictures(options) {
   return pictures;
 }
 
-test("the picture of the README moves when it is opened by itself, without scripts", async () => {
+test("the picture of the README moves when it is opened by itself, without scripts", SMOKE, async () => {
   const [first, second] = await twoPictures({ javaScriptEnabled: false });
   assert.ok(!first.equals(second));
 });
