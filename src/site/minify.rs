@@ -11,7 +11,7 @@ const BUNDLES: [&str; 4] = ["failure.js", "figure-blocks.js", "monscope-element.
 
 /// The scripts that the bundles import statically. Bundling them saves a round trip before the first paint, and a
 /// cached copy from another build cannot prevent a bundle from running.
-const BUNDLED_IMPORTS: [&str; 11] = [
+const BUNDLED_IMPORTS: [&str; 12] = [
     "loader.js",
     "paper.js",
     "preview.js",
@@ -21,6 +21,7 @@ const BUNDLED_IMPORTS: [&str; 11] = [
     "preview-options.js",
     "preview-outline.js",
     "preview-story.js",
+    "preview-tracks.js",
     "room.js",
     "telling.js",
 ];

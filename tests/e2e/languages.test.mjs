@@ -130,7 +130,7 @@ test("the preview of a Chinese element is in Chinese", () =>
     });
     const film = page.page.locator("mon-scope .until svg:has([data-disc])");
     await film.getByText("mon.a", { exact: true }).first().waitFor({ state: "attached" });
-    assert.ok((await film.locator("animate, animateMotion").count()) > 5, "it moves");
+    assert.ok((await film.locator("animateTransform").count()) > 5, "it moves");
     const texts = (await film.locator("text").allTextContents()).join("\n");
     assert.match(texts, /\p{Script=Han}/u);
     assert.doesNotMatch(texts, /leads|blocked|killed/);

@@ -1,4 +1,5 @@
 // Reads and plays an animation that src/view/export/animation/preview.rs has drawn.
+import { interpolate, takeTracks } from "./preview-tracks.js";
 
 /** After a longer frame, such as the first one in a tab that was hidden, the animation does not try to catch up. */
 const MAX_FRAME_MS = 100;
@@ -23,20 +24,6 @@ export function animationUrl(name, language) {
 }
 
 /**
- * @param {number[][]} points Pairs of x and y, in ascending order.
- * @param {number} x
- */
-function interpolate(points, x) {
-  const nextIndex = points.findIndex(([pointX]) => pointX > x);
-  if (nextIndex === 0) return points[0][1];
-  if (nextIndex < 0) return points.at(-1)[1];
-
-  const [fromX, fromY] = points[nextIndex - 1];
-  const [toX, toY] = points[nextIndex];
-  return fromY + ((toY - fromY) * (x - fromX)) / (toX - fromX);
-}
-
-/**
  * @param {SVGDescElement} element
  * @returns {Step}
  */
@@ -56,6 +43,7 @@ export class PreviewAnimation {
   #steps = [];
   /** @type {Step | undefined} */
   #postponedFirstStep;
+  #tracks;
   #frameId = 0;
   /** @type {IntersectionObserver | undefined} */
   #viewportObserver;
@@ -81,6 +69,7 @@ export class PreviewAnimation {
     this.leadInMs = svg.dataset.leadIn === undefined ? undefined : Number(svg.dataset.leadIn);
     this.omitsSecondRun = "omitsSecondRun" in svg.dataset;
     this.#clock = svg.dataset.clock.split(",").map((pair) => pair.split(" ").map(Number));
+    this.#tracks = takeTracks(svg);
 
     for (const element of svg.querySelectorAll("desc")) {
       if ("postponed" in element.dataset) this.#postponedFirstStep = readStep(element);
@@ -120,9 +109,11 @@ export class PreviewAnimation {
   /** @param {number} timeMs */
   seek(timeMs) {
     this.timeMs = timeMs;
+    const seconds = (timeMs + SEEK_MARGIN_MS) / 1000;
+    for (const track of this.#tracks) track(seconds);
     // `play` sets the time in each frame, because an SVG cannot change its own speed or stop at a given time.
     this.svg.pauseAnimations();
-    this.svg.setCurrentTime((timeMs + SEEK_MARGIN_MS) / 1000);
+    this.svg.setCurrentTime(seconds);
   }
 
   /**

@@ -127,9 +127,12 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       await find("Continue");
       const shownTexts = () => {
         const texts = [...document.querySelector("mon-scope").shadowRoot.querySelectorAll(".until svg text")];
-        return texts.filter((text) => text.getBoundingClientRect().width > 0).map((text) => text.textContent);
+        // A message that is not in flight is far to the left.
+        const isShown = (text) => !text.closest("[display=none]") && text.getBoundingClientRect().x > 0;
+        return texts.filter(isShown).map((text) => text.textContent);
       };
       await until(async () => (await page.ask(shownTexts)).includes("4 of 5 votes"), "the votes are shown");
+      assert.ok(!(await page.ask(shownTexts)).includes("3 of 5 votes"));
       same("preview", await page.ask(shownTexts));
 
       await press("Continue");

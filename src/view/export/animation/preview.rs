@@ -7,6 +7,7 @@
 //! - A transparent circle with `data-disc` covers each monitor, so that a click can find it.
 
 use std::fmt::Write;
+use std::ops::Range;
 
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
@@ -179,11 +180,9 @@ fn note_html(note: &str, scene: &Scene) -> String {
 fn discs_markup(layouts: &[(usize, Layout)], playback: Playback<'_>) -> String {
     let mut markup = String::new();
     for (index, (step, layout)) in layouts.iter().enumerate() {
+        let end_ms = layouts.get(index + 1).map_or(playback.duration_ms, |(next_step, _)| playback.step_ms(*next_step));
         markup += "<g fill=\"transparent\" display=\"none\">";
-        markup += &set_display("inline", playback.step_ms(*step));
-        if let Some((next_step, _)) = layouts.get(index + 1) {
-            markup += &set_display("none", playback.step_ms(*next_step));
-        }
+        markup += &show_during(playback.step_ms(*step)..end_ms);
 
         for spot in &layout.spots {
             let [x, y, radius] = [spot.x, spot.y, layout.monitor_radius].map(tenths);
@@ -199,10 +198,9 @@ fn pulses_markup(scenario: &Scenario, options: &AnimationOptions, layout: &Layou
     let scene = current_scene(&mut Runs::first_only(scenario, options.from), options.lang);
     let Some(pulses) = RepeatingPulses::new(&scene, layout) else { return String::new() };
 
-    let mut markup = String::from("<g>");
-    if let Some(fault) = scenario.first_fault() {
-        markup += &set_display("none", playback.pause_ms(fault.at));
-    }
+    let end_ms = scenario.first_fault().map_or(playback.duration_ms, |fault| playback.pause_ms(fault.at));
+    let mut markup = String::from("<g display=\"none\">");
+    markup += &show_during(0..end_ms);
     markup += "<g class=\"lease-pulse\">";
     for ((x1, y1), (x2, y2)) in pulses.paths {
         let [x1, y1, x2, y2] = [x1, y1, x2, y2].map(tenths);
@@ -211,8 +209,9 @@ fn pulses_markup(scenario: &Scenario, options: &AnimationOptions, layout: &Layou
     markup + "</g></g>"
 }
 
-fn set_display(value: &str, from_ms: u32) -> String {
-    format!("<set attributeName=\"display\" to=\"{value}\" begin=\"{from_ms}ms\"/>")
+fn show_during(period_ms: Range<u32>) -> String {
+    let [begin, duration] = [period_ms.start, period_ms.end - period_ms.start].map(|ms| f64::from(ms) / 1_000.0);
+    format!("<set attributeName=\"display\" to=\"inline\" begin=\"{begin}\" dur=\"{duration}\"/>")
 }
 
 const fn whole_ms(at: Time) -> u64 {
