@@ -19,6 +19,7 @@ const WIDE_WINDOW = "(min-width: 960px) and (min-height: 520px)";
  * @property {boolean} isFirstScreen
  * @property {boolean} skipsStartup
  * @property {boolean} autoplays
+ * @property {boolean} isSlowMotion
  * @property {boolean} hasTopBar
  * @property {boolean} hasPanels
  * @property {boolean} hasOpenPanel
@@ -79,6 +80,7 @@ export function readPreviewOptions(host) {
     isFirstScreen,
     skipsStartup: isStandalone && !has("t") && !isOn("embed") && !isOff("autoplay"),
     autoplays: (has("autoplay") ? isOn("autoplay") : isStandalone) && !has("speed"),
+    isSlowMotion: parseFloat(get("speed")) < 1,
     hasTopBar: !isEmbedded && (isStandalone || !has("show")),
     hasPanels: !has("show") || PANELS.test(get("show")),
     hasOpenPanel: has("panel"),

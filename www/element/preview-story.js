@@ -48,7 +48,8 @@ export class PreviewStory {
     const { startMs, isStandalone, isFirstScreen } = options;
     const hasLeadIn = animation.leadInMs !== undefined;
     const skipsStartup = startMs === undefined ? options.skipsStartup : isStandalone && startMs >= animation.leadInMs;
-    const startsPlaying = hasLeadIn && options.skipsStartup && !isFirstScreen && !prefersReducedMotion();
+    const mayPlay = !isFirstScreen && !options.isSlowMotion && !prefersReducedMotion();
+    const startsPlaying = hasLeadIn && options.skipsStartup && mayPlay;
     this.#steps = animation.steps(skipsStartup);
     this.#startMs = startsPlaying ? animation.leadInMs : (startMs ?? this.#steps[0].atMs);
     this.#index = this.#steps.filter((step) => step.atMs <= this.#startMs).length - 1;
