@@ -189,7 +189,8 @@ test("an element numbers its listing as its error does", () =>
 
 test("the editor is not in the figure's wasm", async () => {
   const [page, figure] = await Promise.all(["page", "figure-app"].map((it) => read(`dist/monscope-${it}_bg.wasm`)));
-  for (const marker of ["monscope-drafts", "historyUndo", "EditorNoMonitors", "DocTooManyErrors"]) {
+  const phrases = ["a scenario needs a line such as", "too many errors to list"];
+  for (const marker of ["monscope-drafts", "historyUndo", ...phrases]) {
     assert.deepEqual([marker, page.includes(marker), figure.includes(marker)], [marker, true, false]);
   }
 });
